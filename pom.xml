@@ -25,7 +25,7 @@
     <module>testkit</module>
     <module>page</module>
     <module>prometheus</module>
-    <module>node</module>
+    <module>cli</module>
     <module>dist</module>
     <module>bench</module>
   </modules>

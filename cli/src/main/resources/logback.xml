@@ -1,5 +1,5 @@
 <configuration>
-  <conversionRule conversionWord="trace" class="io.swell.node.text.StackTraceText"/>
+  <conversionRule conversionWord="trace" class="io.swell.cli.text.StackTraceText"/>
   <!-- To standard error, so that results and tables have standard output to themselves. -->
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

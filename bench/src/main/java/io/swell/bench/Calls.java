@@ -1,6 +1,6 @@
 package io.swell.bench;
 
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.Rig.Measured;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.sender.Way;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

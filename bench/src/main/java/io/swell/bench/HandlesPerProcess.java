@@ -2,7 +2,7 @@ package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.sender.Way;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swell.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

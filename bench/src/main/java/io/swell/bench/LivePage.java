@@ -3,7 +3,7 @@ package io.swell.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import io.swell.testsupport.Browser;
 import java.io.IOException;
 import java.io.UncheckedIOException;

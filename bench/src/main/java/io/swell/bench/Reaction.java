@@ -5,7 +5,7 @@ import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
 import io.swell.bench.worker.WorkerMain;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import io.swell.shared.protocol.TimedReports;
 import java.time.Duration;
 import java.util.ArrayList;

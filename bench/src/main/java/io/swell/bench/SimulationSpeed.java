@@ -2,8 +2,8 @@ package io.swell.bench;
 
 import io.swell.bench.quality.Cell;
 import io.swell.bench.quality.SloDeployment;
+import io.swell.cli.text.TextTable;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.node.text.TextTable;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Outcome;

@@ -1,7 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

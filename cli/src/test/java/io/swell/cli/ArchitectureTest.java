@@ -1,9 +1,8 @@
-package io.swell.node;
+package io.swell.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -20,9 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
 
     private static final JavaClasses ALL = PurePackages.classesOf("io.swell")
-            .that(DescribedPredicate.not(JavaClass.Predicates.resideInAPackage("io.swell.testsupport..")));
+            .that(DescribedPredicate.not(
+                    JavaClass.Predicates.resideInAnyPackage("io.swell.testsupport..", "io.swell.node.cli")));
 
-    private static final String PUSHER = "io.swell.handle.metrics.MetricsPusherActor";
+    private static final String PUSHER = "io.swell.handle.reports.MetricsPusherActor";
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(
@@ -31,7 +31,7 @@ class ArchitectureTest {
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
                 "io.swell.controller.pace",
-                "io.swell.controller.scaling",
+                "io.swell.controller.decision",
                 "io.swell.handle.routing",
                 "io.swell.shared.load",
                 "io.swell.shared.report",
@@ -54,18 +54,6 @@ class ArchitectureTest {
                         "are neither the actor nor its copies elsewhere",
                         type -> !type.getName().startsWith("io.swell.controller.history.HistoryActor")
                                 && !type.getName().startsWith("io.swell.controller.history.HistoryCopies"))));
-    }
-
-    @Test
-    void theMetricsPackageOfHandlesHasOnlyThePusherActor() {
-        JavaClasses others = PurePackages.classesOf("io.swell.handle.metrics")
-                .that(DescribedPredicate.describe(
-                        "are not the actor",
-                        type -> !type.getName().equals(PUSHER)
-                                && !type.getName().startsWith(PUSHER + "$")
-                                && !type.getSimpleName().equals("package-info")));
-
-        assertThat(others).as("classes that a simulation could not use").isEmpty();
     }
 
     @Test
@@ -92,24 +80,25 @@ class ArchitectureTest {
                 "io.swell.controller..",
                 "io.swell.handle..",
                 "io.swell.replica..",
-                "io.swell.node..");
+                "io.swell.node..",
+                "io.swell.cli..");
     }
 
     @Test
     void controllerHandleAndReplicaDoNotDependOnTheNode() {
         for (String part : new String[] {"io.swell.controller..", "io.swell.handle..", "io.swell.replica.."}) {
-            doesNotDependOn(part, "io.swell", "io.swell.node..");
+            doesNotDependOn(part, "io.swell", "io.swell.node..", "io.swell.cli..");
         }
     }
 
     @Test
     void scalingDecisionsAndFleetDoNotDependOnEachOther() {
         doesNotDependOn("io.swell.controller.autoscaling..", "io.swell.controller.fleet..", "io.swell.controller");
-        doesNotDependOn("io.swell.controller.scaling..", "io.swell.controller.fleet..", "io.swell.controller");
+        doesNotDependOn("io.swell.controller.decision..", "io.swell.controller.fleet..", "io.swell.controller");
         doesNotDependOn(
                 "io.swell.controller.fleet..",
                 "io.swell.controller.autoscaling..",
-                "io.swell.controller.scaling..",
+                "io.swell.controller.decision..",
                 "io.swell.controller");
     }
 
@@ -121,14 +110,14 @@ class ArchitectureTest {
                 .should()
                 .onlyBeAccessed()
                 .byClassesThat()
-                .resideInAnyPackage("io.swell", "io.swell.node..")
+                .resideInAnyPackage("io.swell", "io.swell.node..", "io.swell.cli..")
                 .because("it is the entry point for users, and no part may depend on it"));
     }
 
     /** Operator commands start quickly and work on machines without access to the cluster. */
     @Test
     void operatorCommandsDoNotDependOnAkka() {
-        doesNotDependOn("io.swell.node.operate..", "akka..", "io.swell.controller..", "io.swell.handle..");
+        doesNotDependOn("io.swell.cli.operate..", "akka..", "io.swell.controller..", "io.swell.handle..");
     }
 
     @Test
@@ -145,12 +134,10 @@ class ArchitectureTest {
 
     @Test
     void packagesOfOnePartHaveNoCycles() {
-        for (String part : new String[] {"controller", "shared", "node"}) {
+        for (String part : new String[] {"controller", "shared", "replica", "node", "cli"}) {
             check(slices().matching("io.swell." + part + ".(*)..").should().beFreeOfCycles());
         }
-        check(slices().matching("io.swell.handle.(routing|metrics|recording)..")
-                .should()
-                .beFreeOfCycles());
+        check(slices().matching("io.swell.handle.(routing|reports)..").should().beFreeOfCycles());
     }
 
     @Test

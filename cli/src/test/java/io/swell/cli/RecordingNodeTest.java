@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,10 +7,11 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.cli.simulate.Simulate;
+import io.swell.cli.simulate.SimulateOptions;
+import io.swell.cli.text.Progress;
 import io.swell.handle.DeploymentHandle;
-import io.swell.node.simulate.Simulate;
-import io.swell.node.simulate.SimulateOptions;
-import io.swell.node.text.Progress;
+import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.id.DeploymentId;
@@ -60,7 +61,7 @@ class RecordingNodeTest {
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.deployments.slow {
-                  handler = "io.swell.node.RecordingNodeTest$Slow"
+                  handler = "io.swell.cli.RecordingNodeTest$Slow"
                   autoscaling { min-replicas = 1, max-replicas = 3 }
                 }
                 """)));

@@ -1,10 +1,11 @@
-package io.swell.node;
+package io.swell.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.node.NodeMain;
 import io.swell.testsupport.Browser;
 import java.io.IOException;
 import java.net.URI;

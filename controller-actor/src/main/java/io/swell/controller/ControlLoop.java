@@ -1,11 +1,14 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.deploy.Deployer;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt;
-import io.swell.controller.scaling.Autoscaler;
+import io.swell.controller.saved.PolicyMemory;
+import io.swell.controller.saved.TargetMemory;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
@@ -20,7 +23,7 @@ import org.slf4j.Logger;
  * which routes changed. Each step only handles deployments that changed or are due, so a turn without changes costs next to
  * nothing.
  */
-final class ControlLoop {
+public final class ControlLoop {
 
     private final ControllerState state;
     private final Autoscaler autoscaler;

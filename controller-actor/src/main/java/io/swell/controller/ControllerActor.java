@@ -15,14 +15,26 @@ import io.swell.controller.ClusterWatch.HostsFound;
 import io.swell.controller.ClusterWatch.ProcessGone;
 import io.swell.controller.ClusterWatch.ProcessJoined;
 import io.swell.controller.ClusterWatch.ReachabilityChanged;
-import io.swell.controller.DeploymentChanges.AnswersOverdue;
-import io.swell.controller.applied.AppliedDeployments;
-import io.swell.controller.applied.ChangeJudge;
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.deploy.CanaryTrials;
+import io.swell.controller.deploy.Deployer;
+import io.swell.controller.deploy.DeploymentChanges;
+import io.swell.controller.deploy.DeploymentChanges.AnswersOverdue;
+import io.swell.controller.deploy.OperatorOrder;
+import io.swell.controller.deploy.applied.AppliedDeployments;
+import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.TickSchedule;
-import io.swell.controller.routing.RoutingBook;
-import io.swell.controller.scaling.Autoscaler;
+import io.swell.controller.routes.RoutingBook;
+import io.swell.controller.saved.AppliedMemory;
+import io.swell.controller.saved.PolicyMemory;
+import io.swell.controller.saved.PolicyRecall;
+import io.swell.controller.saved.Recall;
+import io.swell.controller.saved.SavedStateWatch;
+import io.swell.controller.saved.TargetMemory;
+import io.swell.controller.saved.TargetRecall;
+import io.swell.controller.saved.TermAcquisition;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
@@ -62,7 +74,7 @@ import java.util.random.RandomGenerator;
  * learns of a higher term than its own takes a new one: the first controller of a cluster may have died before its term
  * reached a majority.
  */
-final class ControllerActor extends AbstractBehavior<ControllerCommand> {
+public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private final Term term;
     private final SwellSettings settings;
@@ -91,12 +103,13 @@ final class ControllerActor extends AbstractBehavior<ControllerCommand> {
      * @param nanoTime monotonic
      * @param random for the jitter of retries
      */
-    static Behavior<ControllerCommand> create(SwellSettings settings, LongSupplier nanoTime, RandomGenerator random) {
+    public static Behavior<ControllerCommand> create(
+            SwellSettings settings, LongSupplier nanoTime, RandomGenerator random) {
         return create(settings, nanoTime, System::currentTimeMillis, random);
     }
 
     /** @param wallMillis milliseconds since 1970 */
-    static Behavior<ControllerCommand> create(
+    public static Behavior<ControllerCommand> create(
             SwellSettings settings, LongSupplier nanoTime, LongSupplier wallMillis, RandomGenerator random) {
         return create(Term.NONE, settings, nanoTime, wallMillis, random);
     }

@@ -1,9 +1,9 @@
 package io.swell.controller;
 
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt.RefusedEntry;
-import io.swell.controller.scaling.Autoscaler;
-import io.swell.controller.scaling.ScalingOrder;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.shared.config.DurationText;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** All log messages of the controller. */
-final class ControllerLog {
+public final class ControllerLog {
 
     /** Most invalid entries of one report that are logged one by one. */
     private static final int MOST_ENTRIES = 10;
@@ -29,24 +29,24 @@ final class ControllerLog {
 
     private ControllerLog() {}
 
-    static void termNotTaken(Logger log, String why) {
+    public static void termNotTaken(Logger log, String why) {
         log.warn("Cannot take over as controller yet; trying again. why={}", why);
     }
 
-    static void targetsNotConfirmed(Logger log, int shards) {
+    public static void targetsNotConfirmed(Logger log, int shards) {
         log.warn(
                 "Could not read targets from a majority of the controller nodes; using the copy of this node. shards={}",
                 shards);
     }
 
-    static void appliedNotConfirmed(Logger log, int shards) {
+    public static void appliedNotConfirmed(Logger log, int shards) {
         log.warn(
                 "Could not read applied configurations from a majority of the controller nodes; using the copy of this node. shards={}",
                 shards);
     }
 
     /** @param what they are, such as targets */
-    static void unreadable(Logger log, String what, List<String> names) {
+    public static void unreadable(Logger log, String what, List<String> names) {
         log.warn(
                 "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
                 what,
@@ -73,11 +73,11 @@ final class ControllerLog {
         return deployments.subList(0, Math.min(MOST_DEPLOYMENTS, deployments.size()));
     }
 
-    static void reportsEvery(Logger log, Duration interval) {
+    public static void reportsEvery(Logger log, Duration interval) {
         log.info("An operator changed how often processes report. interval={}", DurationText.of(interval));
     }
 
-    static void trialEnded(Logger log, DeploymentId deployment, boolean passed, String why) {
+    public static void trialEnded(Logger log, DeploymentId deployment, boolean passed, String why) {
         log.info(
                 "{} deployment={} why=\"{}\"",
                 passed
@@ -87,7 +87,7 @@ final class ControllerLog {
                 why);
     }
 
-    static void applied(Logger log, ChangeAnswer answer, long version) {
+    public static void applied(Logger log, ChangeAnswer answer, long version) {
         log.info(
                 "An operator has changed a deployment. deployment={} change={} version={} keys={}",
                 answer.deployment(),
@@ -96,14 +96,14 @@ final class ControllerLog {
                 answer.differences().stream().map(Difference::key).toList());
     }
 
-    static void policyStatesNotConfirmed(Logger log, int deployments) {
+    public static void policyStatesNotConfirmed(Logger log, int deployments) {
         log.warn(
                 "Could not read the state of policies from a majority of the controller nodes; using the copy of this node. deployments={}",
                 deployments);
     }
 
     /** After a change of defaults these may be all deployments. */
-    static void policiesNotRestored(Logger log, List<DeploymentId> deployments) {
+    public static void policiesNotRestored(Logger log, List<DeploymentId> deployments) {
         log.warn(
                 "Policies start without their saved state: it is damaged, or belongs to another configuration."
                         + " deployments={} first={}",
@@ -174,14 +174,14 @@ final class ControllerLog {
                 why);
     }
 
-    static void unusablePolicy(Logger log, DeploymentId deployment, String why) {
+    public static void unusablePolicy(Logger log, DeploymentId deployment, String why) {
         log.warn(
                 "A deployment keeps its replicas, since its policy cannot be used. deployment={} why={}",
                 deployment,
                 why);
     }
 
-    static void ordered(Logger log, DeploymentId deployment, @Nullable ScalingOrder order) {
+    public static void ordered(Logger log, DeploymentId deployment, @Nullable ScalingOrder order) {
         if (order == null) {
             log.info("An operator resumed autoscaling. deployment={}", deployment);
         } else {

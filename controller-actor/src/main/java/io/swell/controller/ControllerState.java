@@ -1,11 +1,11 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRefResolver;
+import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.ReportPace;
-import io.swell.controller.routing.RoutingBook;
-import io.swell.controller.scaling.Autoscaler;
+import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.Term;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * @param status answers for operators
  * @param pace how often processes may report
  */
-record ControllerState(
+public record ControllerState(
         Term term,
         DeployedSpecs specs,
         Autoscaler autoscaler,

@@ -2,6 +2,7 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.eventstream.EventStream;
+import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaCounts;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -12,7 +13,6 @@ import io.swell.controller.history.DeploymentSample.Requests;
 import io.swell.controller.history.HistoryActor.DeploymentsChanged;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
-import io.swell.controller.scaling.Autoscaler;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Actor refs of replica hosts and replicas. The pure packages know hosts by name only. */
-final class HostBook {
+public final class HostBook {
 
     private final Set<ActorRef<HostCommand>> introduced = new HashSet<>();
     private final Map<ProcessId, ActorRef<HostCommand>> hosts = new HashMap<>();
@@ -55,12 +55,12 @@ final class HostBook {
     }
 
     /** Remembers the ref of a host that has reported. */
-    void file(HostReport report) {
+    public void file(HostReport report) {
         hosts.put(report.process(), report.host());
     }
 
     /** Converts a report for the pure packages, which know no refs. */
-    HostChanges changes(HostReport report) {
+    public HostChanges changes(HostReport report) {
         Map<String, Parent> known = parents.computeIfAbsent(report.process(), process -> new HashMap<>(2));
         return new HostChanges(
                 report.process(),
@@ -81,12 +81,11 @@ final class HostBook {
     }
 
     /** All hosts that have reported. */
-    Map<ProcessId, ActorRef<HostCommand>> all() {
+    public Map<ProcessId, ActorRef<HostCommand>> all() {
         return Map.copyOf(hosts);
     }
 
-    @Nullable
-    ActorRef<HostCommand> host(ProcessId process) {
+    public @Nullable ActorRef<HostCommand> host(ProcessId process) {
         return hosts.get(process);
     }
 

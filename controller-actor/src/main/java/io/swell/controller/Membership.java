@@ -2,9 +2,9 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
 import io.swell.controller.ClusterWatch.ProcessJoined;
+import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.routing.RoutingBook;
-import io.swell.controller.scaling.Autoscaler;
+import io.swell.controller.routes.RoutingBook;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;

@@ -2,8 +2,8 @@ package io.swell.controller;
 
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.ClusterLoad.Interest;
-import io.swell.controller.routing.PublishedRoutes;
-import io.swell.controller.routing.RoutingBook;
+import io.swell.controller.routes.PublishedRoutes;
+import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 
 /** Tells each process which routes changed. Large amounts take several turns, so that reports are handled in between. */
-final class RoutePublisher {
+public final class RoutePublisher {
 
     /** Deployments whose routes are worked out in one turn: some milliseconds. */
     private static final int PUBLISHED_PER_TURN = 500;
@@ -36,7 +36,7 @@ final class RoutePublisher {
     }
 
     /** The deployment's routes may have changed. */
-    void changed(DeploymentId deployment) {
+    public void changed(DeploymentId deployment) {
         changed.add(deployment);
     }
 

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** The state of a new controller without deployments, built without its actor. */
-final class BareController {
+public final class BareController {
 
-    static final Term TERM = new Term(3, 1);
+    public static final Term TERM = new Term(3, 1);
 
     private BareController() {}
 
-    static ControllerState state(ActorTestKit kit) {
+    public static ControllerState state(ActorTestKit kit) {
         return ControllerState.of(
                 TERM,
                 new DeployedSpecs(List.of(), List.of()),

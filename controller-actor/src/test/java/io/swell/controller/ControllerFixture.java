@@ -42,12 +42,12 @@ import java.util.SplittableRandom;
  * A cluster of one node. Its controller talks to probes in place of a pusher, a directory and a replica host. Tests
  * advance its clock; its timers run in real time.
  */
-final class ControllerFixture implements AutoCloseable {
+public final class ControllerFixture implements AutoCloseable {
 
-    static final DeploymentId ECHO = new DeploymentId("echo");
+    public static final DeploymentId ECHO = new DeploymentId("echo");
 
     /** The report interval that a controller grants while no report is late. */
-    static final Duration INTERVAL = Duration.ofSeconds(1);
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final String CONFIG =
             """
@@ -75,21 +75,21 @@ final class ControllerFixture implements AutoCloseable {
             }
             """;
 
-    final ActorTestKit kit;
-    final ManualClock clock = new ManualClock();
+    public final ActorTestKit kit;
+    public final ManualClock clock = new ManualClock();
     final TestProbe<PusherCommand> pusher;
-    final TestProbe<DirectoryCommand> directory;
-    final TestProbe<HostCommand> host;
-    final ActorRef<ReplicaCommand> replicaRef;
-    final ProcessId process;
+    public final TestProbe<DirectoryCommand> directory;
+    public final TestProbe<HostCommand> host;
+    public final ActorRef<ReplicaCommand> replicaRef;
+    public final ProcessId process;
     private long hostSequence;
 
-    ControllerFixture() {
+    public ControllerFixture() {
         this("");
     }
 
     /** @param more configuration in addition to that of the deployment {@link #ECHO} */
-    ControllerFixture(String more) {
+    public ControllerFixture(String more) {
         kit = ActorTestKit.create(
                 "controller",
                 ConfigFactory.parseString(more)
@@ -112,26 +112,26 @@ final class ControllerFixture implements AutoCloseable {
         kit.system().receptionist().tell(Receptionist.register(ServiceKeys.REPLICA_HOST, host.getRef()));
     }
 
-    ActorRef<ControllerCommand> start() {
+    public ActorRef<ControllerCommand> start() {
         return start("");
     }
 
     /** @param added configuration that earlier controllers of this cluster did not have */
-    ActorRef<ControllerCommand> start(String added) {
+    public ActorRef<ControllerCommand> start(String added) {
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(added)
                 .withFallback(kit.system().settings().config()));
         return kit.spawn(ControllerActor.create(settings, clock.nanoSource(), new SplittableRandom(1)));
     }
 
     /** Waits until the controller introduces itself to the host, then reports that no replica runs there. */
-    Term introduced(ActorRef<ControllerCommand> controller) {
+    public Term introduced(ActorRef<ControllerCommand> controller) {
         Term term = expectIntroduction(controller);
         report(controller, List.of());
         host.expectMessage(new HostCommand.ReportReceived(term, hostSequence));
         return term;
     }
 
-    Term expectIntroduction(ActorRef<ControllerCommand> controller) {
+    public Term expectIntroduction(ActorRef<ControllerCommand> controller) {
         var introduction = host.expectMessageClass(HostCommand.IntroduceController.class, Duration.ofSeconds(20));
         if (!introduction.controller().equals(controller)) {
             throw new AssertionError("introduced itself as " + introduction.controller());
@@ -139,15 +139,15 @@ final class ControllerFixture implements AutoCloseable {
         return introduction.term();
     }
 
-    void report(ActorRef<ControllerCommand> controller, List<HostedReplica> replicas) {
+    public void report(ActorRef<ControllerCommand> controller, List<HostedReplica> replicas) {
         report(controller, ++hostSequence, replicas);
     }
 
-    void report(ActorRef<ControllerCommand> controller, long sequence, List<HostedReplica> replicas) {
+    public void report(ActorRef<ControllerCommand> controller, long sequence, List<HostedReplica> replicas) {
         report(controller, HostReport.EVERYTHING, sequence, replicas, List.of());
     }
 
-    void report(
+    public void report(
             ActorRef<ControllerCommand> controller,
             long base,
             long sequence,
@@ -157,11 +157,11 @@ final class ControllerFixture implements AutoCloseable {
                 process, base, sequence, 0, 1, Map.of("cpu", 8.0), false, replicas, removed, host.getRef()));
     }
 
-    HostedReplica hosted(StartReplica order, ReplicaPhase phase) {
+    public HostedReplica hosted(StartReplica order, ReplicaPhase phase) {
         return hosted(order.replica(), order.spec().version(), phase);
     }
 
-    HostedReplica hosted(ReplicaId replica, String version, ReplicaPhase phase) {
+    public HostedReplica hosted(ReplicaId replica, String version, ReplicaPhase phase) {
         return new HostedReplica(replica, version, phase, "", replicaRef);
     }
 
@@ -175,12 +175,12 @@ final class ControllerFixture implements AutoCloseable {
                 .forEach(receipt -> assertThat(receipt).isEqualTo(new HostCommand.ReportReceived(term, sequence)));
     }
 
-    StartReplica expectStart() {
+    public StartReplica expectStart() {
         return expectHost(StartReplica.class);
     }
 
     /** The next command of this type; skips acknowledgements and questions about handlers. */
-    <T extends HostCommand> T expectHost(Class<T> type) {
+    public <T extends HostCommand> T expectHost(Class<T> type) {
         for (int i = 0; i < 20; i++) {
             HostCommand next = host.receiveMessage(Duration.ofSeconds(20));
             if (type.isInstance(next)) {
@@ -193,7 +193,7 @@ final class ControllerFixture implements AutoCloseable {
         throw new AssertionError("nothing but acknowledgements");
     }
 
-    void push(ActorRef<ControllerCommand> controller, MetricsReport report) {
+    public void push(ActorRef<ControllerCommand> controller, MetricsReport report) {
         controller.tell(new PushMetrics(report, pusher.getRef(), directory.getRef()));
     }
 
@@ -204,17 +204,17 @@ final class ControllerFixture implements AutoCloseable {
     }
 
     /** A report of one handle for echo with this number of queued requests. */
-    MetricsReport queued(long sequence, long base, int requests) {
+    public MetricsReport queued(long sequence, long base, int requests) {
         LoadColumns columns = LoadColumns.ofSize(1);
         columns.set(0, 0, 1, new LoadSnapshot(requests, 0, 0, 0, requests, 0, 0, 0, 0));
         return report(sequence, base, PackedLoad.of(columns));
     }
 
-    MetricsReport report(long sequence, long base, PackedLoad load) {
+    public MetricsReport report(long sequence, long base, PackedLoad load) {
         return new MetricsReport(process, sequence, base, 0, 1, 0, Term.NONE, 0, false, 0, new String[] {"echo"}, load);
     }
 
-    ClusterStatus status(ActorRef<ControllerCommand> controller) {
+    public ClusterStatus status(ActorRef<ControllerCommand> controller) {
         TestProbe<StatusPage> asker = kit.createTestProbe(StatusPage.class);
         controller.tell(new ControllerCommand.GetStatus(asker.getRef(), StatusPage.Cursor.START, 20));
         return asker.receiveMessage(Duration.ofSeconds(20)).status();

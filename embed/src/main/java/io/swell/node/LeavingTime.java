@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
-import io.swell.replica.ReplicaListener;
+import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;

@@ -9,16 +9,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A handler whose start, responses and stop are completed by the test. */
-final class PromisedHandler implements RequestHandler<Object, Object> {
+public final class PromisedHandler implements RequestHandler<Object, Object> {
 
-    record Begun(Object request, RequestContext context, CompletableFuture<Object> promise) {}
+    public record Begun(Object request, RequestContext context, CompletableFuture<Object> promise) {}
 
-    final CompletableFuture<Void> start = new CompletableFuture<>();
-    final CompletableFuture<Void> stop = new CompletableFuture<>();
+    public final CompletableFuture<Void> start = new CompletableFuture<>();
+    public final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final BlockingQueue<Begun> begun = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> stopCalls = new LinkedBlockingQueue<>();
 
-    static PromisedHandler started() {
+    public static PromisedHandler started() {
         PromisedHandler handler = new PromisedHandler();
         handler.start.complete(null);
         handler.stop.complete(null);
@@ -43,19 +43,19 @@ final class PromisedHandler implements RequestHandler<Object, Object> {
         return stop;
     }
 
-    Begun nextBegun() {
+    public Begun nextBegun() {
         return await(begun);
     }
 
-    boolean hasBegunNothing() {
+    public boolean hasBegunNothing() {
         return begun.isEmpty();
     }
 
-    void awaitStopCall() {
+    public void awaitStopCall() {
         await(stopCalls);
     }
 
-    boolean wasNotStoppedAgain() {
+    public boolean wasNotStoppedAgain() {
         return stopCalls.isEmpty();
     }
 

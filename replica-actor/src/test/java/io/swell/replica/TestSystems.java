@@ -4,6 +4,8 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.replica.running.HandlerFactories;
+import io.swell.replica.running.RequestGauge;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -13,11 +15,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Settings and actor systems shared by the tests of this module. */
-final class TestSystems {
+public final class TestSystems {
 
-    static final String DISPATCHER = "user-code";
+    public static final String DISPATCHER = "user-code";
 
-    static final Config USER_CODE = ConfigFactory.parseString(
+    public static final Config USER_CODE = ConfigFactory.parseString(
             """
             user-code {
               type = Dispatcher
@@ -27,32 +29,32 @@ final class TestSystems {
             }
             """);
 
-    static final DeploymentId SUMMARIZER = new DeploymentId("summarizer");
-    static final Duration GRACE = Duration.ofSeconds(20);
+    public static final DeploymentId SUMMARIZER = new DeploymentId("summarizer");
+    public static final Duration GRACE = Duration.ofSeconds(20);
 
-    static final ReplicaHostSettings SETTINGS =
+    public static final ReplicaHostSettings SETTINGS =
             new ReplicaHostSettings(new ResourceAmounts(Map.of("cpu", 4.0)), Duration.ofSeconds(1), DISPATCHER);
 
     private TestSystems() {}
 
     /** Time advances only when the test says so. */
-    static ActorTestKit withManualTime() {
+    public static ActorTestKit withManualTime() {
         return ActorTestKit.create(ManualTime.config().withFallback(USER_CODE).withFallback(ConfigFactory.load()));
     }
 
-    static ReplicaId replica(String suffix) {
+    public static ReplicaId replica(String suffix) {
         return new ReplicaId(SUMMARIZER, suffix);
     }
 
-    static ReplicaSpec spec(int maxOngoingRequests) {
+    public static ReplicaSpec spec(int maxOngoingRequests) {
         return new ReplicaSpec("v1", "", "greeting = hello", maxOngoingRequests, GRACE);
     }
 
-    static RequestGauge gauge() {
+    public static RequestGauge gauge() {
         return new RequestGauge(GRACE, System::nanoTime, nanos -> {});
     }
 
-    static HandlerFactories factories(RequestHandlerFactory factory) {
+    public static HandlerFactories factories(RequestHandlerFactory factory) {
         return new HandlerFactories(TestSystems.class.getClassLoader()).register(SUMMARIZER, factory);
     }
 }

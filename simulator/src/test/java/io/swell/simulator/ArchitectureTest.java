@@ -23,7 +23,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.swell.controller", "io.swell.controller.routing..", "io.swell.handle..", "io.swell.node..")
+                        "io.swell.controller", "io.swell.controller.routes..", "io.swell.handle..", "io.swell.node..")
                 .because("the simulator runs the decisions and none of the actors")
                 .check(SIMULATOR);
     }
@@ -36,7 +36,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.swell.simulator.swell", "io.swell.controller.autoscaling", "io.swell.controller.scaling")
+                        "io.swell.simulator.swell", "io.swell.controller.autoscaling", "io.swell.controller.decision")
                 .allowEmptyShould(false)
                 .check(SIMULATOR);
     }

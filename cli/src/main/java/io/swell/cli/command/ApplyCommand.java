@@ -1,10 +1,10 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.operate.ApplyOptions;
-import io.swell.node.operate.ApplyOptions.Canary;
-import io.swell.node.operate.OperateOptions;
-import io.swell.node.operate.OperatorRequest;
-import io.swell.node.simulate.Replay;
+import io.swell.cli.operate.ApplyOptions;
+import io.swell.cli.operate.ApplyOptions.Canary;
+import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.operate.OperatorRequest;
+import io.swell.cli.simulate.Replay;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.simulator.trace.ServiceLaw;
 import java.nio.file.Path;

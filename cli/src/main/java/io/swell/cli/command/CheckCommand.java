@@ -1,6 +1,6 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import java.nio.file.Path;

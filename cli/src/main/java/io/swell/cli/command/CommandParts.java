@@ -1,11 +1,11 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.controller.scaling.DecisionDryRun.Step;
-import io.swell.node.decide.DecisionLines.Answer;
-import io.swell.node.demo.DemoOptions;
-import io.swell.node.operate.ApplyOptions;
-import io.swell.node.operate.OperateOptions;
-import io.swell.node.simulate.SimulateOptions;
+import io.swell.cli.decide.DecisionLines.Answer;
+import io.swell.cli.demo.DemoOptions;
+import io.swell.cli.operate.ApplyOptions;
+import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.simulate.SimulateOptions;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.config.DeploymentConfig;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.decide.DecisionLines;
+import io.swell.cli.decide.DecisionLines;
 import io.swell.shared.config.DeploymentConfig;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.demo.DemoOptions;
+import io.swell.cli.demo.DemoOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.input.BadInput;

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 /** Exit codes of commands. */
 public final class ExitCode {

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;

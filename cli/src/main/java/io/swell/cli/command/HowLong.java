@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

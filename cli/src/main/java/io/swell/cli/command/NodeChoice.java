@@ -1,7 +1,7 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.operate.OperateOptions;
-import io.swell.node.operate.OperatorRequest;
+import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.operate.OperatorRequest;
 import io.swell.shared.id.DeploymentId;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import java.nio.file.Path;
 import java.util.List;

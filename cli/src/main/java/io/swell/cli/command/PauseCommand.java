@@ -1,6 +1,6 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.operate.OperatorRequest;
+import io.swell.cli.operate.OperatorRequest;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

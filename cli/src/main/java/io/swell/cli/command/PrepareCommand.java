@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
@@ -42,7 +42,7 @@ final class PrepareCommand implements Callable<Integer> {
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = 0 }
-                swell.deployments.echo { handler = "io.swell.node.cli.PrepareCommand$Echo", resources.cpu = null }
+                swell.deployments.echo { handler = "io.swell.cli.command.PrepareCommand$Echo", resources.cpu = null }
                 """)));
         try {
             Swell swell = Swell.get(system);

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import io.swell.shared.input.BadInput;
 import java.io.PrintWriter;
@@ -18,17 +18,17 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "An autoscaling runtime for Akka.",
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = true,
-        versionProvider = SwellCommand.Version.class,
+        versionProvider = RootCommand.Version.class,
         scope = CommandLine.ScopeType.INHERIT,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:failed", "2:bad input, nothing was started"})
-public final class SwellCommand implements Runnable {
+public final class RootCommand implements Runnable {
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
-    private SwellCommand() {}
+    private RootCommand() {}
 
     public static void main(String[] arguments) {
         CommandStreams streams = CommandStreams.ofProcess();
@@ -41,7 +41,7 @@ public final class SwellCommand implements Runnable {
      * @return its exit code
      */
     public static int run(CommandParts parts, CommandStreams streams, String... arguments) {
-        CommandLine line = new CommandLine(new SwellCommand())
+        CommandLine line = new CommandLine(new RootCommand())
                 .addSubcommand(new DemoCommand(parts))
                 .addSubcommand(new NodeCommand(parts))
                 .addSubcommand(new ApplyCommand(parts, streams))
@@ -99,7 +99,7 @@ public final class SwellCommand implements Runnable {
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = SwellCommand.class.getPackage().getImplementationVersion();
+            String version = RootCommand.class.getPackage().getImplementationVersion();
             return new String[] {"swell " + (version == null ? "(not packaged)" : version)};
         }
     }

@@ -1,6 +1,6 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.simulate.SimulateOptions;
+import io.swell.cli.simulate.SimulateOptions;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.Contender;
 import io.swell.simulator.peers.Baseline;

@@ -1,7 +1,7 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
-import io.swell.node.operate.OperateOptions;
-import io.swell.node.operate.OperatorRequest;
+import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.operate.OperatorRequest;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import java.io.File;
 import java.net.MalformedURLException;

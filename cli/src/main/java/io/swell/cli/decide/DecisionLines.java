@@ -1,9 +1,9 @@
-package io.swell.node.decide;
+package io.swell.cli.decide;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.controller.scaling.DecisionDryRun.Step;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.input.InputLines;
 import java.io.IOException;
 import java.io.InputStream;

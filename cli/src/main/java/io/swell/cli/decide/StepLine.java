@@ -1,4 +1,4 @@
-package io.swell.node.decide;
+package io.swell.cli.decide;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.controller.scaling.DecisionDryRun.Step;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.input.InputLines;
 import java.util.Map.Entry;
 import java.util.OptionalDouble;

@@ -1,8 +1,8 @@
 /**
  * {@code swell decide}: one JSON object per line in, one decision per line out. Read
- * {@link io.swell.node.decide.DecisionLines} first.
+ * {@link io.swell.cli.decide.DecisionLines} first.
  */
 @NullMarked
-package io.swell.node.decide;
+package io.swell.cli.decide;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import akka.actor.typed.ActorSystem;
-import io.swell.node.demo.DemoDriver.Progress;
+import io.swell.cli.demo.DemoDriver.Progress;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
 import java.io.IOException;

@@ -1,10 +1,11 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import io.swell.node.demo.DemoMessage;
 
 /** The driver of one process of the demo. */
 final class DemoDriver {

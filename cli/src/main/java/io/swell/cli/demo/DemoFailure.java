@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 /** The demo failed. */
 final class DemoFailure extends RuntimeException {

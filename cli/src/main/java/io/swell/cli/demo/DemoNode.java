@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;

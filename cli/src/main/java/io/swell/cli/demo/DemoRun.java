@@ -1,11 +1,11 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.receptionist.Receptionist;
 import io.swell.Swell;
-import io.swell.node.demo.DemoDriver.Progress;
+import io.swell.cli.demo.DemoDriver.Progress;
 import io.swell.shared.protocol.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;

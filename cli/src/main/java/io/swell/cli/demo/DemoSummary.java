@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;

@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 /** The mean number of ongoing requests during a run. */
 @FunctionalInterface

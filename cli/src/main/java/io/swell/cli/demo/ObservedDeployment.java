@@ -1,4 +1,4 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;

@@ -1,9 +1,11 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import io.swell.Swell;
+import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
-import io.swell.node.demo.DemoWorkload.DeploymentLoad;
+import io.swell.node.demo.WorkDone;
+import io.swell.node.demo.WorkRequest;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,6 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
+
+import io.swell.node.demo.DemoMessage;
 
 /**
  * Requests of one or several drivers by outcome.

@@ -1,6 +1,6 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.TextTable;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

@@ -1,8 +1,8 @@
 /**
- * The demo: its workloads, its handlers and its output. Read {@link io.swell.node.demo.DemoWorkload} first, then {@link
- * io.swell.node.demo.DemoObserver}.
+ * The demo: its workloads, its handlers and its output. Read {@link io.swell.cli.demo.DemoWorkload} first, then {@link
+ * io.swell.cli.demo.DemoObserver}.
  */
 @NullMarked
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
-import io.swell.node.simulate.Replay;
+import io.swell.cli.simulate.Replay;
 import io.swell.shared.config.DeploymentConfig;
 import java.net.URI;
 import java.nio.file.Path;

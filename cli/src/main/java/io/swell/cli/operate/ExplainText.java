@@ -1,4 +1,4 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Decision;

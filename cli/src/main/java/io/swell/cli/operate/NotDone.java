@@ -1,4 +1,4 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 /** A node refused or was not reached. */
 final class NotDone extends Exception {

@@ -1,4 +1,4 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.PrintStream;

@@ -1,4 +1,4 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import java.net.URI;
 import java.nio.file.Path;

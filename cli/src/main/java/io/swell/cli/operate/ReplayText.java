@@ -1,10 +1,10 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.cli.simulate.Replay;
+import io.swell.cli.text.Figures;
 import io.swell.node.management.view.ChangeView;
 import io.swell.node.page.view.WhatIfView;
-import io.swell.node.simulate.Replay;
-import io.swell.node.text.Figures;
 import io.swell.shared.config.DeploymentText.Difference;
 import java.util.ArrayList;
 import java.util.List;

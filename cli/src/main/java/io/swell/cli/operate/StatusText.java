@@ -1,9 +1,9 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
+import io.swell.cli.text.TextTable;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentsView;
-import io.swell.node.text.TextTable;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

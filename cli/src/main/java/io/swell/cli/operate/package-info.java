@@ -1,8 +1,8 @@
 /**
  * Sends operators' requests to a node over HTTP, and formats the answers. No Akka. Read {@link
- * io.swell.node.operate.Operate} first.
+ * io.swell.cli.operate.Operate} first.
  */
 @NullMarked
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.AutoscalingConfig;

@@ -1,7 +1,7 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
-import io.swell.node.simulate.report.Report;
-import io.swell.node.text.Progress;
+import io.swell.cli.simulate.report.Report;
+import io.swell.cli.text.Progress;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Outcome;

@@ -1,8 +1,8 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
+import io.swell.cli.text.Figures;
+import io.swell.cli.text.TextTable;
 import io.swell.node.page.view.WhatIfView.Run;
-import io.swell.node.text.Figures;
-import io.swell.node.text.TextTable;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ServiceLevelConfig;

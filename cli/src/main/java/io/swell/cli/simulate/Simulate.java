@@ -1,10 +1,10 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
-import io.swell.node.simulate.page.Page;
-import io.swell.node.simulate.report.OutcomeJson;
-import io.swell.node.simulate.report.OutcomeTable;
-import io.swell.node.simulate.report.Report;
-import io.swell.node.text.Progress;
+import io.swell.cli.simulate.page.Page;
+import io.swell.cli.simulate.report.OutcomeJson;
+import io.swell.cli.simulate.report.OutcomeTable;
+import io.swell.cli.simulate.report.Report;
+import io.swell.cli.text.Progress;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.input.BadInput;

@@ -1,4 +1,4 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.Contender;

@@ -1,4 +1,4 @@
-package io.swell.node.text;
+package io.swell.cli.text;
 
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package io.swell.node.text;
+package io.swell.cli.text;
 
 /** Receives the progress of a task with several steps. */
 public interface Progress extends AutoCloseable {

@@ -1,4 +1,4 @@
-package io.swell.node.text;
+package io.swell.cli.text;
 
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.IThrowableProxy;

@@ -1,7 +1,7 @@
 /**
- * Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.node.text.TextTable} first.
+ * Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.cli.text.TextTable} first.
  */
 @NullMarked
-package io.swell.node.text;
+package io.swell.cli.text;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,6 +84,6 @@ class CheckedFilesTest {
                 InputStream.nullInputStream(),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return SwellCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(Wiring.parts(streams), streams, arguments);
     }
 }

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,14 +45,14 @@ class LauncherTest {
         jdk = folder.resolve("jdk");
         Files.copy(SCRIPT, root.resolve("swell"));
         write(root.resolve("pom.xml"), "<project/>", "rw-r--r--");
-        write(root.resolve("node/src/main/java/A.java"), "class A {}", "rw-r--r--");
-        write(root.resolve("node/src/test/java/ATest.java"), "class ATest {}", "rw-r--r--");
+        write(root.resolve("cli/src/main/java/A.java"), "class A {}", "rw-r--r--");
+        write(root.resolve("cli/src/test/java/ATest.java"), "class ATest {}", "rw-r--r--");
         program(
                 bin.resolve("mvn"),
                 """
                 echo "$PWD $*" >>"%s/mvn.calls"
-                mkdir -p node/target/lib
-                touch node/target/swell-node-1.jar node/target/lib/akka-actor-1.jar
+                mkdir -p cli/target/lib
+                touch cli/target/swell-node-1.jar cli/target/lib/akka-actor-1.jar
                 [ ! -e "%s/broken" ]
                 """
                         .formatted(folder, folder));
@@ -116,9 +116,7 @@ class LauncherTest {
         assertThat(first.err()).contains("swell: building");
         assertThat(first.code()).isZero();
         assertThat(Files.readString(folder.resolve("mvn.calls")))
-                .isEqualTo(
-                        root
-                                + " -B -q -pl node -am -Dmaven.test.skip=true -Dmaven.source.skip -Dmaven.javadoc.skip package\n");
+                .isEqualTo(root + " -B -q -pl cli -am -DskipTests -Dmaven.source.skip -Dmaven.javadoc.skip package\n");
         assertThat(second.err()).isEmpty();
         assertThat(builds()).isEqualTo(1);
     }
@@ -126,15 +124,15 @@ class LauncherTest {
     @Test
     void buildsAgainWhenASourceOrAPomIsNewerButNotForATest() throws Exception {
         swell("check");
-        makeNewer("node/src/test/java/ATest.java");
+        makeNewer("cli/src/test/java/ATest.java");
         swell("check");
         assertThat(builds()).isEqualTo(1);
 
-        makeNewer("node/src/main/java/A.java");
+        makeNewer("cli/src/main/java/A.java");
         swell("check");
         assertThat(builds()).isEqualTo(2);
 
-        Files.setLastModifiedTime(root.resolve("node/src/main/java/A.java"), FileTime.from(Instant.EPOCH));
+        Files.setLastModifiedTime(root.resolve("cli/src/main/java/A.java"), FileTime.from(Instant.EPOCH));
         makeNewer("pom.xml");
         swell("check");
         assertThat(builds()).isEqualTo(3);

@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +7,8 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.cli.operate.OwnToken;
 import io.swell.node.NodeMain;
-import io.swell.node.operate.OwnToken;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.id.DeploymentId;
@@ -76,7 +76,7 @@ class OperatorCommandsTest {
                 swell.management { enabled = true, port = 0 }
                 swell.deployment-defaults.max-queued-requests = 1000
                 swell.deployments.echo {
-                  handler = "io.swell.node.cli.OperatorCommandsTest$Echo", resources.cpu = 0.1
+                  handler = "io.swell.cli.command.OperatorCommandsTest$Echo", resources.cpu = 0.1
                   autoscaling { min-replicas = 0, max-replicas = 3 }
                 }
                 """)));
@@ -436,7 +436,7 @@ class OperatorCommandsTest {
                 InputStream.nullInputStream(),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return SwellCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(Wiring.parts(streams), streams, arguments);
     }
 
     private String out() {

@@ -1,14 +1,14 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.scaling.DecisionDryRun.Step;
-import io.swell.node.decide.DecisionLines.Answer;
-import io.swell.node.demo.DemoOptions;
-import io.swell.node.operate.ApplyOptions;
-import io.swell.node.operate.OperateOptions;
-import io.swell.node.operate.OperatorRequest;
-import io.swell.node.simulate.SimulateOptions;
+import io.swell.cli.decide.DecisionLines.Answer;
+import io.swell.cli.demo.DemoOptions;
+import io.swell.cli.operate.ApplyOptions;
+import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.operate.OperatorRequest;
+import io.swell.cli.simulate.SimulateOptions;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SwellCommandTest {
+class RootCommandTest {
 
     @TempDir
     private Path folder;
@@ -64,7 +64,7 @@ class SwellCommandTest {
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return SwellCommand.run(parts, streams, arguments);
+        return RootCommand.run(parts, streams, arguments);
     }
 
     private int apply(ApplyOptions options) {

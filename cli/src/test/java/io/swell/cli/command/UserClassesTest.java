@@ -1,4 +1,4 @@
-package io.swell.node.cli;
+package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,7 +66,7 @@ class UserClassesTest {
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return SwellCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(Wiring.parts(streams), streams, arguments);
     }
 
     private String config(String text) throws IOException {

@@ -1,10 +1,10 @@
-package io.swell.node.decide;
+package io.swell.cli.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.swell.controller.scaling.DecisionDryRun.Step;
-import io.swell.node.decide.DecisionLines.Answer;
+import io.swell.cli.decide.DecisionLines.Answer;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.input.BadInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,11 +1,11 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
-import static io.swell.node.demo.Statuses.decision;
-import static io.swell.node.demo.Statuses.messages;
-import static io.swell.node.demo.Statuses.running;
+import static io.swell.cli.demo.Statuses.decision;
+import static io.swell.cli.demo.Statuses.messages;
+import static io.swell.cli.demo.Statuses.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.node.demo.DemoSummary.DeploymentSummary;
+import io.swell.cli.demo.DemoSummary.DeploymentSummary;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;

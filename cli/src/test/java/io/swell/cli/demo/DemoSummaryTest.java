@@ -1,8 +1,8 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.node.demo.DemoSummary.DeploymentSummary;
+import io.swell.cli.demo.DemoSummary.DeploymentSummary;
 import io.swell.shared.id.DeploymentId;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
-package io.swell.node.demo;
+package io.swell.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.swell.node.demo.DemoWorkload.DeploymentLoad;
+import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

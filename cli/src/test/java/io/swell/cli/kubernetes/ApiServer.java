@@ -1,4 +1,4 @@
-package io.swell.node.kubernetes;
+package io.swell.cli.kubernetes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;

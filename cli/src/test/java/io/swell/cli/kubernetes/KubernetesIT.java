@@ -1,9 +1,9 @@
-package io.swell.node.kubernetes;
+package io.swell.cli.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.swell.node.cli.SwellCommand;
+import io.swell.cli.command.RootCommand;
 import io.swell.testsupport.ForkedJvm;
 import java.io.IOException;
 import java.net.URI;
@@ -128,7 +128,7 @@ class KubernetesIT {
                         Stream.of("node", "--config", "../deploy/kubernetes/application.conf"),
                         Stream.of(roles).flatMap(role -> Stream.of("--role", role)))
                 .toArray(String[]::new);
-        ForkedJvm jvm = ForkedJvm.of(SwellCommand.class, arguments)
+        ForkedJvm jvm = ForkedJvm.of(RootCommand.class, arguments)
                 .environment("POD_IP", address)
                 .environment("KUBERNETES_SERVICE_HOST", "127.0.0.1")
                 .environment("KUBERNETES_SERVICE_PORT", Integer.toString(api.port()))

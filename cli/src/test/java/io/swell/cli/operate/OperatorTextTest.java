@@ -1,4 +1,4 @@
-package io.swell.node.operate;
+package io.swell.cli.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

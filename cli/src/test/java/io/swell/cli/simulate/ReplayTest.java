@@ -1,10 +1,10 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.node.text.Progress;
+import io.swell.cli.text.Progress;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;

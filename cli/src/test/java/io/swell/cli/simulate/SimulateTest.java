@@ -1,11 +1,11 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.node.text.Progress;
+import io.swell.cli.text.Progress;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;

@@ -1,6 +1,6 @@
-package io.swell.node.simulate;
+package io.swell.cli.simulate;
 
-import io.swell.node.text.Progress;
+import io.swell.cli.text.Progress;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.peers.Baseline;
 import io.swell.simulator.trace.ServiceLaw;

@@ -1,13 +1,13 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.metric.CustomMetrics;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
+import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Reporters;
-import io.swell.controller.scaling.ScaledDeployments.Scaled;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.ControllerSettings;

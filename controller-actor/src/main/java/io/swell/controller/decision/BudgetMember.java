@@ -1,6 +1,6 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import io.swell.controller.scaling.Decision.Overridden;
+import io.swell.controller.decision.Decision.Overridden;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import io.swell.controller.scaling.BudgetShares.Claim;
-import io.swell.controller.scaling.BudgetShares.Shares;
-import io.swell.controller.scaling.ScaledDeployments.Scaled;
+import io.swell.controller.decision.BudgetShares.Claim;
+import io.swell.controller.decision.BudgetShares.Shares;
+import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;

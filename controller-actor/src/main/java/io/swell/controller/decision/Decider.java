@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
@@ -6,12 +6,12 @@ import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.WholeReplicas;
-import io.swell.controller.scaling.Decision.Basis;
-import io.swell.controller.scaling.Decision.Delay;
-import io.swell.controller.scaling.Decision.Load;
-import io.swell.controller.scaling.Decision.Memory;
-import io.swell.controller.scaling.Decision.Wanted;
-import io.swell.controller.scaling.LookBackWindow.Reading;
+import io.swell.controller.decision.Decision.Basis;
+import io.swell.controller.decision.Decision.Delay;
+import io.swell.controller.decision.Decision.Load;
+import io.swell.controller.decision.Decision.Memory;
+import io.swell.controller.decision.Decision.Wanted;
+import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.shared.input.ShortText;
 
 /**

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.shared.config.AutoscalingConfig;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 /** The rule that decided in the end. */
 public enum DecisionReason {

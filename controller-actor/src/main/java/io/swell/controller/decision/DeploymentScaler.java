@@ -1,9 +1,9 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
-import io.swell.controller.scaling.Decision.Memory;
-import io.swell.controller.scaling.LookBackWindow.Reading;
+import io.swell.controller.decision.Decision.Memory;
+import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
-import io.swell.controller.scaling.Decision.Delay;
-import io.swell.controller.scaling.Decision.Memory;
-import io.swell.controller.scaling.Decision.Overridden;
+import io.swell.controller.decision.Decision.Delay;
+import io.swell.controller.decision.Decision.Memory;
+import io.swell.controller.decision.Decision.Overridden;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.protocol.OrderLimits;

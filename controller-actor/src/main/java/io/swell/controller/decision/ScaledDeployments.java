@@ -1,11 +1,11 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
+import io.swell.controller.decision.Budgets.SharedBudget;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.DeploymentLoad;
-import io.swell.controller.scaling.Budgets.SharedBudget;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 /**
  * Since when more replicas (or fewer) than the target have been wanted without a break. When the delay is over, the number

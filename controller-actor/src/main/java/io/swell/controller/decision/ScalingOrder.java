@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 /**
  * A manual order: an operator sets the number of replicas, in place of the policy.

@@ -1,9 +1,9 @@
 /**
  * Turns a policy's answer into a deployment's target: load, policy, factors, coverage, delay, bounds, in that order. Pure:
- * time comes in as monotonic microseconds. Read {@link io.swell.controller.scaling.DeploymentScaler} first, then
- * {@link io.swell.controller.scaling.Decider}, which makes one decision.
+ * time comes in as monotonic microseconds. Read {@link io.swell.controller.decision.DeploymentScaler} first, then
+ * {@link io.swell.controller.decision.Decider}, which makes one decision.
  */
 @NullMarked
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import org.jspecify.annotations.NullMarked;

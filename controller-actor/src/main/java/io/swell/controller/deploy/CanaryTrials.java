@@ -1,18 +1,21 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.applied.AppliedDeployment;
-import io.swell.controller.applied.AppliedDeployment.Canary;
-import io.swell.controller.applied.AppliedDeployments;
-import io.swell.controller.applied.CanaryVerdict;
-import io.swell.controller.applied.CanaryVerdict.State;
-import io.swell.controller.applied.ChangeJudge;
+import io.swell.controller.ControllerLog;
+import io.swell.controller.ControllerState;
+import io.swell.controller.deploy.applied.AppliedDeployment;
+import io.swell.controller.deploy.applied.AppliedDeployment.Canary;
+import io.swell.controller.deploy.applied.AppliedDeployments;
+import io.swell.controller.deploy.applied.CanaryVerdict;
+import io.swell.controller.deploy.applied.CanaryVerdict.State;
+import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;
-import io.swell.controller.routing.RoutingBook;
+import io.swell.controller.routes.RoutingBook;
+import io.swell.controller.saved.AppliedMemory;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -34,7 +37,7 @@ import java.util.stream.Stream;
  * Tries new configurations on a share of the calls: starts replicas, tells processes, counts how calls end, and completes
  * or reverts each change. After a fail-over the next controller continues the trials, and processes send it their counts.
  */
-final class CanaryTrials {
+public final class CanaryTrials {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Checks, and so seconds, in which all processes send a new controller their counts. */
@@ -59,11 +62,11 @@ final class CanaryTrials {
     private boolean isCheckPlanned;
 
     /** Time to check all trials. */
-    enum Check implements ControllerCommand.Local {
+    public enum Check implements ControllerCommand.Local {
         INSTANCE
     }
 
-    CanaryTrials(
+    public CanaryTrials(
             ActorContext<ControllerCommand> context,
             ControllerState state,
             AppliedDeployments deployments,
@@ -84,7 +87,7 @@ final class CanaryTrials {
     }
 
     /** To be called when the controller starts, and when a change may have begun or ended a trial. */
-    void update() {
+    public void update() {
         List<DeploymentId> onTrial = deployments.onTrial();
         for (DeploymentId known : List.copyOf(counts.keySet())) {
             if (!onTrial.contains(known)) {
@@ -112,7 +115,7 @@ final class CanaryTrials {
     }
 
     /** Takes the counts of a process. If their trial has ended, the message about its end was lost and is repeated. */
-    void count(CanaryCounts latest) {
+    public void count(CanaryCounts latest) {
         DeploymentId id = latest.deployment();
         if (deployments.trial(id).isPresent() && deployments.version(id) == latest.version()) {
             counts.computeIfAbsent(id, started -> new HashMap<>()).put(latest.directory(), latest);
@@ -122,7 +125,7 @@ final class CanaryTrials {
     }
 
     /** Checks all trials, and returns whether one has ended; the next turn carries that out. */
-    boolean check(long nowMicros) {
+    public boolean check(long nowMicros) {
         isCheckPlanned = false;
         boolean hasEnded = false;
         if (deployer.knowsWhatRuns()) {

@@ -1,9 +1,16 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
+import io.swell.controller.ControlLoop;
+import io.swell.controller.ControllerLog;
+import io.swell.controller.ControllerState;
+import io.swell.controller.RoutePublisher;
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.scaling.Autoscaler;
-import io.swell.controller.scaling.ScalingOrder;
+import io.swell.controller.saved.GrantedTarget;
+import io.swell.controller.saved.PolicyMemory;
+import io.swell.controller.saved.TargetMemory;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -22,7 +29,7 @@ import org.slf4j.Logger;
  * Tells the parts of the controller which deployments there are and what operators have ordered; the next turn of the
  * {@link ControlLoop} carries it out. A new controller continues with the saved targets and the replicas it finds.
  */
-final class Deployer {
+public final class Deployer {
 
     static final String HAS_JUST_BEGUN =
             "the controller has just begun and does not know yet which replicas run; try again";
@@ -38,7 +45,7 @@ final class Deployer {
     private final Logger log;
     private boolean adopted;
 
-    Deployer(
+    public Deployer(
             ControllerState state,
             TargetMemory memory,
             PolicyMemory policies,
@@ -57,7 +64,7 @@ final class Deployer {
     }
 
     /** Deploys all deployments at the start of the term. */
-    void deployAll(long nowMicros) {
+    public void deployAll(long nowMicros) {
         List<DeploymentId> notRestored = new ArrayList<>();
         for (DeploymentConfig config : specs.all()) {
             autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), nowMicros);
@@ -92,7 +99,7 @@ final class Deployer {
      * whichever is more. A deployment with neither is new in the nodes' files and begins like any other. One that only
      * recommends continues with its saved target: it would keep the surplus replicas of an unfinished update for ever.
      */
-    void adoptOnce(long nowMicros) {
+    public void adoptOnce(long nowMicros) {
         if (adopted) {
             return;
         }
@@ -116,7 +123,7 @@ final class Deployer {
      * node has brought a newer order, or a higher target. A newer entry that says neither is a late one of an earlier
      * controller, and is replaced.
      */
-    List<String> readNew(Map<String, String> entries, long nowMicros) {
+    public List<String> readNew(Map<String, String> entries, long nowMicros) {
         List<String> newer = new ArrayList<>();
         memory.readNew(entries).forEach((id, entry) -> {
             if (specs.config(id) == null) {
@@ -137,7 +144,7 @@ final class Deployer {
     }
 
     /** Whether every host has reported, so that deployments may be changed. */
-    boolean knowsWhatRuns() {
+    public boolean knowsWhatRuns() {
         return adopted;
     }
 
@@ -186,13 +193,13 @@ final class Deployer {
     }
 
     /** Sets a deployment's target: its replicas are started or drained accordingly, and the target is saved. */
-    void grant(DeploymentId deployment, int target, long nowMicros) {
+    public void grant(DeploymentId deployment, int target, long nowMicros) {
         fleet.setTarget(deployment, target);
         memory.note(deployment, target, autoscaler.of(deployment).order(nowMicros));
     }
 
     /** Takes an operator's command. */
-    void order(OperatorOrder command, long nowMicros) {
+    public void order(OperatorOrder command, long nowMicros) {
         DeploymentId deployment = command.deployment();
         long nowMillis = wallMillis.getAsLong();
         ScalingOrder order = command.at(nowMillis, autoscaler.target(deployment));
@@ -202,7 +209,7 @@ final class Deployer {
     }
 
     /** Why a command for the deployment is refused; empty if it is not. */
-    Optional<OrderAnswer> refusal(DeploymentId deployment) {
+    public Optional<OrderAnswer> refusal(DeploymentId deployment) {
         if (specs.config(deployment) == null) {
             return Optional.of(OrderAnswer.notDeployed(deployment));
         }
@@ -210,7 +217,7 @@ final class Deployer {
     }
 
     /** The deployment's target. */
-    int target(DeploymentId deployment) {
+    public int target(DeploymentId deployment) {
         return autoscaler.target(deployment);
     }
 }

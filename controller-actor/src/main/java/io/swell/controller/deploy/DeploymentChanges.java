@@ -1,12 +1,16 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.applied.AppliedDeployment;
-import io.swell.controller.applied.AppliedDeployments;
-import io.swell.controller.applied.ChangeJudge;
-import io.swell.controller.applied.ChangeJudge.Verdict;
+import io.swell.controller.ControllerLog;
+import io.swell.controller.ControllerState;
+import io.swell.controller.HostBook;
+import io.swell.controller.deploy.applied.AppliedDeployment;
+import io.swell.controller.deploy.applied.AppliedDeployments;
+import io.swell.controller.deploy.applied.ChangeJudge;
+import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.ReportPace;
+import io.swell.controller.saved.AppliedMemory;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -29,7 +33,7 @@ import java.util.function.Predicate;
  * Carries out changes of deployments while the cluster runs, and saves them before operators get an answer. If a change starts
  * replicas, all hosts are asked first whether they have the handler.
  */
-final class DeploymentChanges {
+public final class DeploymentChanges {
 
     private final ActorContext<ControllerCommand> context;
     private final Term term;
@@ -48,14 +52,14 @@ final class DeploymentChanges {
     private record Waiting(ChangeDeployment change, String version) {}
 
     /** The change no longer waits for hosts that have not answered. */
-    record AnswersOverdue(ChangeDeployment change) implements ControllerCommand.Local {}
+    public record AnswersOverdue(ChangeDeployment change) implements ControllerCommand.Local {}
 
     /** Time to ask hosts again that have not answered. */
-    enum AskAgain implements ControllerCommand.Local {
+    public enum AskAgain implements ControllerCommand.Local {
         INSTANCE
     }
 
-    DeploymentChanges(
+    public DeploymentChanges(
             ActorContext<ControllerCommand> context,
             ControllerState state,
             AppliedDeployments deployments,
@@ -78,7 +82,7 @@ final class DeploymentChanges {
     }
 
     /** Returns whether something has changed; the next turn carries it out. */
-    boolean take(ChangeDeployment change, long nowMicros) {
+    public boolean take(ChangeDeployment change, long nowMicros) {
         if (!deployer.knowsWhatRuns()) {
             change.replyTo()
                     .tell(new ChangeAnswer(
@@ -105,7 +109,7 @@ final class DeploymentChanges {
     }
 
     /** Changes how often processes report, if that is allowed. */
-    void take(SetReportInterval change, Duration reportExpiry, long nowMicros) {
+    public void take(SetReportInterval change, Duration reportExpiry, long nowMicros) {
         Duration before = deployments.reportInterval();
         String objection = judge.objection(change.interval(), reportExpiry);
         if (objection.isEmpty() && !change.dryRun() && !change.interval().equals(before)) {
@@ -122,13 +126,13 @@ final class DeploymentChanges {
     }
 
     /** Returns whether something has changed. */
-    boolean checked(HandlersChecked answer, long nowMicros) {
+    public boolean checked(HandlersChecked answer, long nowMicros) {
         questions.answered(answer);
         return carryOutWhere(each -> questions.isAnswered(each.version()), nowMicros);
     }
 
     /** Returns whether something has changed. */
-    boolean answersOverdue(AnswersOverdue overdue, long nowMicros) {
+    public boolean answersOverdue(AnswersOverdue overdue, long nowMicros) {
         return carryOutWhere(each -> each.change().equals(overdue.change()), nowMicros);
     }
 
@@ -176,7 +180,7 @@ final class DeploymentChanges {
     }
 
     /** Answers the operator. */
-    void kept(AppliedMemory.Kept kept) {
+    public void kept(AppliedMemory.Kept kept) {
         deployments.saved(kept.answer().deployment(), kept.byMajority());
         kept.replyTo().tell(kept.byMajority() ? kept.answer() : kept.answer().notKept());
     }
@@ -196,12 +200,12 @@ final class DeploymentChanges {
     }
 
     /** Asks a new host whether it has the handlers of all applied configurations. */
-    void askNewHost(ProcessId host) {
+    public void askNewHost(ProcessId host) {
         questions.askNewHost(host, deployments.changed());
     }
 
     /** Asks hosts again that have not answered. */
-    void askAgain() {
+    public void askAgain() {
         questions.repeat();
     }
 }

@@ -1,7 +1,7 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
-import io.swell.controller.scaling.ScalingOrder;
-import io.swell.controller.scaling.ScalingOrder.Kind;
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.decision.ScalingOrder.Kind;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.PauseScaling;
 import io.swell.shared.protocol.ControllerCommand.ResumeScaling;
@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param replicas empty for the present target
  * @param duration how long it holds; 0 until scaling is resumed
  */
-record OperatorOrder(DeploymentId deployment, Optional<Kind> kind, OptionalInt replicas, Duration duration) {
+public record OperatorOrder(DeploymentId deployment, Optional<Kind> kind, OptionalInt replicas, Duration duration) {
 
-    static OperatorOrder of(PauseScaling order) {
+    public static OperatorOrder of(PauseScaling order) {
         return new OperatorOrder(order.deployment(), Optional.of(Kind.PAUSE), OptionalInt.empty(), order.duration());
     }
 
-    static OperatorOrder of(ResumeScaling order) {
+    public static OperatorOrder of(ResumeScaling order) {
         return new OperatorOrder(order.deployment(), Optional.empty(), OptionalInt.empty(), Duration.ZERO);
     }
 
-    static OperatorOrder of(ScaleByHand order) {
+    public static OperatorOrder of(ScaleByHand order) {
         return new OperatorOrder(
                 order.deployment(), Optional.of(Kind.SCALE), OptionalInt.of(order.replicas()), order.duration());
     }

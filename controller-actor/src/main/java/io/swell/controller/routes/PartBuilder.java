@@ -1,4 +1,4 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import io.swell.shared.protocol.ReplicaPlace.Parent;
 import io.swell.shared.protocol.RoutesPiece;

@@ -1,4 +1,4 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

@@ -1,7 +1,7 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import akka.actor.typed.ActorRef;
-import io.swell.controller.routing.PartBuilder.Part;
+import io.swell.controller.routes.PartBuilder.Part;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.Term;

@@ -1,4 +1,4 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import akka.actor.typed.ActorRef;
 import io.swell.shared.id.DeploymentId;

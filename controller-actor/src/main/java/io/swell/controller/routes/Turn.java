@@ -1,7 +1,7 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
-import io.swell.controller.routing.PartBuilder.Part;
-import io.swell.controller.routing.RoutingBook.Outgoing;
+import io.swell.controller.routes.PartBuilder.Part;
+import io.swell.controller.routes.RoutingBook.Outgoing;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;

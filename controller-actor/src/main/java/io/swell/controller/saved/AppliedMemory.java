@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -10,9 +10,10 @@ import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
-import io.swell.controller.applied.AppliedDeployment;
-import io.swell.controller.applied.AppliedDeployments;
-import io.swell.controller.state.EntryTime;
+import io.swell.controller.ControllerLog;
+import io.swell.controller.deploy.applied.AppliedDeployment;
+import io.swell.controller.deploy.applied.AppliedDeployments;
+import io.swell.controller.saved.file.EntryTime;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.WrittenDuration;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * shards, each well below a frame of Artery with ten thousand deployments of the usual size. The controller only replaces entries that
  * it has read or written.
  */
-final class AppliedMemory {
+public final class AppliedMemory {
 
     /** Prefix of all keys; the shard's number follows. */
     static final String PREFIX = "swell-applied-";
@@ -59,7 +60,7 @@ final class AppliedMemory {
     private final ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator;
 
     /** A majority has saved the change, or has not answered in time. */
-    record Kept(ActorRef<ChangeAnswer> replyTo, ChangeAnswer answer, boolean byMajority)
+    public record Kept(ActorRef<ChangeAnswer> replyTo, ChangeAnswer answer, boolean byMajority)
             implements ControllerCommand.Local {}
 
     /** The result of a write for which nothing waits. */
@@ -68,7 +69,7 @@ final class AppliedMemory {
     }
 
     /** @param recalled what earlier controllers saved */
-    AppliedMemory(ActorContext<ControllerCommand> context, Term term, Recalled recalled) {
+    public AppliedMemory(ActorContext<ControllerCommand> context, Term term, Recalled recalled) {
         this.term = term;
         this.read = recalled.deployments();
         recalled.reportInterval().ifPresent(knownIntervals::add);
@@ -80,7 +81,7 @@ final class AppliedMemory {
         return IntStream.range(0, SHARDS).mapToObj(AppliedMemory::key).toList();
     }
 
-    static Key<LWWMap<String, String>> key(String deployment) {
+    public static Key<LWWMap<String, String>> key(String deployment) {
         return key(shard(deployment));
     }
 
@@ -97,14 +98,14 @@ final class AppliedMemory {
      *
      * @param reportInterval in place of {@code metrics-pusher.interval}; empty for none
      */
-    record Recalled(Map<DeploymentId, AppliedDeployment> deployments, Optional<Duration> reportInterval) {}
+    public record Recalled(Map<DeploymentId, AppliedDeployment> deployments, Optional<Duration> reportInterval) {}
 
     /**
      * Reads the saved configurations and continues with {@code next}. In the first term of a cluster there are none.
      *
      * @param nodes that are asked
      */
-    static Behavior<ControllerCommand> recall(
+    public static Behavior<ControllerCommand> recall(
             Term term, Replicator.ReadConsistency nodes, Function<Recalled, Behavior<ControllerCommand>> next) {
         if (term.number() <= 1) {
             return next.apply(new Recalled(Map.of(), Optional.empty()));
@@ -125,7 +126,7 @@ final class AppliedMemory {
     }
 
     /** Names of entries that other controllers saved and this one has not read. They are newer than its own. */
-    List<String> unread(Map<String, String> entries) {
+    public List<String> unread(Map<String, String> entries) {
         return entries.entrySet().stream()
                 .filter(entry -> entry.getKey().equals(INTERVAL)
                         ? WrittenDuration.parse(entry.getValue())
@@ -141,7 +142,7 @@ final class AppliedMemory {
      *
      * @param entry that the change would save
      */
-    ChangeAnswer withStorage(ChangeAnswer answer, AppliedDeployments deployments, AppliedDeployment entry) {
+    public ChangeAnswer withStorage(ChangeAnswer answer, AppliedDeployments deployments, AppliedDeployment entry) {
         DeploymentId changed = answer.deployment();
         int shard = shard(changed.name());
         int before = deployments.characters(changed::equals);
@@ -155,7 +156,8 @@ final class AppliedMemory {
     }
 
     /** Saves an operator's change; the controller then gets a message. */
-    void keep(DeploymentId deployment, AppliedDeployment applied, ActorRef<ChangeAnswer> replyTo, ChangeAnswer answer) {
+    public void keep(
+            DeploymentId deployment, AppliedDeployment applied, ActorRef<ChangeAnswer> replyTo, ChangeAnswer answer) {
         update(
                 deployment.name(),
                 shard -> {
@@ -170,7 +172,7 @@ final class AppliedMemory {
     }
 
     /** Saves the end of a trial without waiting. */
-    void keep(DeploymentId deployment, AppliedDeployment applied) {
+    public void keep(DeploymentId deployment, AppliedDeployment applied) {
         update(
                 deployment.name(),
                 shard -> {
@@ -189,7 +191,7 @@ final class AppliedMemory {
      *
      * @param epochMillis when an operator changed it, in milliseconds since 1970
      */
-    void keep(Duration reportInterval, long epochMillis) {
+    public void keep(Duration reportInterval, long epochMillis) {
         knownIntervals.add(reportInterval);
         update(
                 INTERVAL,
@@ -202,7 +204,7 @@ final class AppliedMemory {
     }
 
     /** Deletes the entry of a removed deployment without waiting. */
-    void forget(DeploymentId deployment) {
+    public void forget(DeploymentId deployment) {
         update(
                 deployment.name(),
                 shard -> {

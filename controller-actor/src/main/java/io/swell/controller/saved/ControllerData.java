@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -12,6 +12,7 @@ import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import akka.cluster.typed.Cluster;
+import io.swell.controller.ControllerSingleton;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the controller. Only those processes count for a majority; a program's own Distributed Data is separate. {@link
  * StateStore} also keeps each copy on disk, for a restart of all nodes.
  */
-final class ControllerData implements Extension {
+public final class ControllerData implements Extension {
 
     private static final ExtensionId<ControllerData> ID = new ExtensionId<>() {
         @Override
@@ -60,15 +61,15 @@ final class ControllerData implements Extension {
     }
 
     /** The replica in this process, which must have the role {@code controller}. */
-    static ControllerData get(ActorSystem<?> system) {
+    public static ControllerData get(ActorSystem<?> system) {
         return system.registerExtension(ID);
     }
 
-    ActorRef<Replicator.Command> replicator() {
+    public ActorRef<Replicator.Command> replicator() {
         return replicator;
     }
 
-    SelfUniqueAddress self() {
+    public SelfUniqueAddress self() {
         return self;
     }
 

@@ -1,6 +1,6 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
-import io.swell.controller.scaling.ScalingOrder;
+import io.swell.controller.decision.ScalingOrder;
 import io.swell.shared.protocol.Term;
 import java.util.Locale;
 import java.util.Objects;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param target replicas, at least 0
  * @param order the manual order that held; null for none
  */
-record GrantedTarget(Term term, int target, @Nullable ScalingOrder order) {
+public record GrantedTarget(Term term, int target, @Nullable ScalingOrder order) {
 
     private static final Pattern TEXT = Pattern.compile(
             "([0-9]{1,18}):(-?[0-9]{1,19}):([0-9]{1,9})" + "(?::(pause|scale):([0-9]{1,9}):([0-9]{1,19}))?");
@@ -51,8 +51,7 @@ record GrantedTarget(Term term, int target, @Nullable ScalingOrder order) {
      *
      * @param epochMillis milliseconds since 1970
      */
-    @Nullable
-    ScalingOrder orderAt(long epochMillis) {
+    public @Nullable ScalingOrder orderAt(long epochMillis) {
         return order == null || order.untilMillis() <= epochMillis ? null : order;
     }
 

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import io.swell.shared.protocol.Term;
 import java.util.Base64;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param policy name of the policy
  * @param state as the policy returned it
  */
-record KeptState(Term term, String policy, byte[] state) {
+public record KeptState(Term term, String policy, byte[] state) {
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}):(-?[0-9]{1,19}):([^:]+):([A-Za-z0-9+/=]*)");
 

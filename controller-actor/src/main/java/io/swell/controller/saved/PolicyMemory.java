@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -8,8 +8,8 @@ import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.controller.scaling.PolicyState;
-import io.swell.controller.state.EntryTime;
+import io.swell.controller.decision.PolicyState;
+import io.swell.controller.saved.file.EntryTime;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.Term;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The controller does not wait for writes, and never replaces an entry of a higher term. If another node brings a newer
  * state of a custom policy, it reads everything again; a newer one of {@code adaptive} alone is not worth that.
  */
-final class PolicyMemory {
+public final class PolicyMemory {
 
     /** Prefix of all keys; the deployment's name follows. */
     static final String PREFIX = "swell-policy-";
@@ -43,7 +43,7 @@ final class PolicyMemory {
     private final ActorRef<Replicator.UpdateResponse<LWWMap<String, String>>> ignored;
 
     /** @param remembered states that earlier controllers saved */
-    PolicyMemory(ActorSystem<?> system, Term term, Map<DeploymentId, KeptState> remembered) {
+    public PolicyMemory(ActorSystem<?> system, Term term, Map<DeploymentId, KeptState> remembered) {
         this.term = term;
         this.remembered = Map.copyOf(remembered);
         this.self = ControllerData.get(system).self();
@@ -51,12 +51,12 @@ final class PolicyMemory {
         this.ignored = system.ignoreRef();
     }
 
-    static Key<LWWMap<String, String>> key(DeploymentId deployment) {
+    public static Key<LWWMap<String, String>> key(DeploymentId deployment) {
         return LWWMapKey.create(PREFIX + deployment.name());
     }
 
     /** The saved state of the deployment's present policy; empty if there is none or the policy was another. */
-    Optional<byte[]> remembered(DeploymentConfig deployment) {
+    public Optional<byte[]> remembered(DeploymentConfig deployment) {
         return Optional.ofNullable(remembered.get(deployment.id()))
                 .filter(kept -> kept.policy().equals(deployment.autoscaling().policy()))
                 .map(KeptState::state);
@@ -86,7 +86,7 @@ final class PolicyMemory {
     }
 
     /** Names of entries that other controllers saved and this one has not read. They are newer than its own. */
-    List<String> unread(Map<String, String> entries) {
+    public List<String> unread(Map<String, String> entries) {
         String own = term.number() + ":" + term.holder() + ":";
         return entries.entrySet().stream()
                 .filter(entry -> !entry.getValue().startsWith(own) && !isRead(entry.getKey(), entry.getValue()))
@@ -103,7 +103,7 @@ final class PolicyMemory {
         }
     }
 
-    void write(PolicyState state) {
+    public void write(PolicyState state) {
         KeptState kept = new KeptState(term, state.policy(), state.bytes());
         String name = state.deployment().name();
         update(
@@ -116,7 +116,7 @@ final class PolicyMemory {
      * The deployment was removed. If it has no saved state, the update fails on purpose, which stores nothing: Distributed
      * Data would keep an empty map for each name that was ever removed.
      */
-    void forget(DeploymentId deployment) {
+    public void forget(DeploymentId deployment) {
         String name = deployment.name();
         update(deployment, new Replicator.WriteMajority(TermAcquisition.TIMEOUT), map -> {
             if (!map.contains(name)) {

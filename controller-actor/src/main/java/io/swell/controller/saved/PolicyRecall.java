@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.controller.ControllerLog;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Third phase of a controller that starts: reads the saved state of policies, if any has one. */
-final class PolicyRecall {
+public final class PolicyRecall {
 
     private PolicyRecall() {}
 
@@ -26,7 +27,7 @@ final class PolicyRecall {
      *
      * @param nodes that are asked
      */
-    static Behavior<ControllerCommand> then(
+    public static Behavior<ControllerCommand> then(
             Term term,
             Collection<DeploymentConfig> deployments,
             Replicator.ReadConsistency nodes,

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -6,6 +6,7 @@ import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
+import io.swell.controller.ControllerLog;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
@@ -24,15 +25,15 @@ import org.slf4j.Logger;
  * <p>If not all nodes answer that are asked for a map, a majority is; if none answers, it is read from this process alone. Other messages to the controller are dropped
  * meanwhile: senders repeat what is not answered.
  */
-final class Recall {
+public final class Recall {
 
     /** All maps are read at once, and may have some megabytes together. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-    static final Replicator.ReadConsistency FROM_MAJORITY = new Replicator.ReadMajority(TIMEOUT);
+    public static final Replicator.ReadConsistency FROM_MAJORITY = new Replicator.ReadMajority(TIMEOUT);
 
     /** After another node has brought newer entries: it may not be among the majority. */
-    static final Replicator.ReadConsistency FROM_ALL = new Replicator.ReadAll(Duration.ofSeconds(2));
+    public static final Replicator.ReadConsistency FROM_ALL = new Replicator.ReadAll(Duration.ofSeconds(2));
 
     private record Read(
             Key<LWWMap<String, String>> key,

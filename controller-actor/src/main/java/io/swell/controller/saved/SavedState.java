@@ -1,13 +1,14 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
-import io.swell.controller.state.DamagedState;
-import io.swell.controller.state.FileClaim;
-import io.swell.controller.state.SavedEntry;
-import io.swell.controller.state.SavedEntry.Kind;
-import io.swell.controller.state.StateFile;
+import io.swell.controller.ControllerSingleton;
+import io.swell.controller.saved.file.DamagedState;
+import io.swell.controller.saved.file.FileClaim;
+import io.swell.controller.saved.file.SavedEntry;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.controller.saved.file.StateFile;
 import io.swell.shared.input.SetAsideFile;
 import io.swell.shared.input.ShortText;
 import java.io.Closeable;

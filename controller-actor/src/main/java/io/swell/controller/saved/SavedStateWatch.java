@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
@@ -15,16 +15,16 @@ import java.util.Map;
  * Tells a controller when saved entries change. Another node may bring newer ones when it joins: after a stop of all nodes
  * the first one to start may have old state, and a controller may have begun while no majority answered.
  */
-final class SavedStateWatch {
+public final class SavedStateWatch {
 
     /** Targets and manual orders have changed; these are all entries of their shard. */
-    record TargetsChanged(Map<String, String> entries) implements ControllerCommand.Local {}
+    public record TargetsChanged(Map<String, String> entries) implements ControllerCommand.Local {}
 
     /** Applied configurations have changed; these are all entries of their shard. */
-    record AppliedChanged(Map<String, String> entries) implements ControllerCommand.Local {}
+    public record AppliedChanged(Map<String, String> entries) implements ControllerCommand.Local {}
 
     /** The state of a custom policy has changed; this is its only entry. */
-    record PolicyChanged(Map<String, String> entries) implements ControllerCommand.Local {}
+    public record PolicyChanged(Map<String, String> entries) implements ControllerCommand.Local {}
 
     private SavedStateWatch() {}
 
@@ -33,7 +33,7 @@ final class SavedStateWatch {
      *
      * @param deployed whose custom policies are watched
      */
-    static void begin(ActorContext<ControllerCommand> context, Collection<DeploymentConfig> deployed) {
+    public static void begin(ActorContext<ControllerCommand> context, Collection<DeploymentConfig> deployed) {
         // One adapter for all keys: an actor has one for each class of messages.
         @SuppressWarnings("unchecked")
         Class<Replicator.SubscribeResponse<LWWMap<String, String>>> type =

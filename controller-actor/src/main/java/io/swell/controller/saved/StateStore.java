@@ -1,12 +1,12 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.Props;
 import akka.cluster.ddata.DurableStore;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.SelfUniqueAddress;
-import io.swell.controller.state.SavedEntry;
-import io.swell.controller.state.SavedEntry.Kind;
+import io.swell.controller.saved.file.SavedEntry;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -7,8 +7,8 @@ import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
-import io.swell.controller.scaling.ScalingOrder;
-import io.swell.controller.state.EntryTime;
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.saved.file.EntryTime;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.Term;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * spreads it. Without a command it only replaces entries that it has read or written. Equal texts are one object, since ten thousand
  * deployments have few different targets. See docs/adr/0007-what-survives-a-handover.md.
  */
-final class TargetMemory {
+public final class TargetMemory {
 
     static final int SHARDS = 256;
 
@@ -72,7 +72,7 @@ final class TargetMemory {
      *
      * @param remembered targets that earlier controllers saved
      */
-    TargetMemory(ActorSystem<?> system, Term term, Map<DeploymentId, GrantedTarget> remembered) {
+    public TargetMemory(ActorSystem<?> system, Term term, Map<DeploymentId, GrantedTarget> remembered) {
         this.term = term;
         this.read = new HashMap<>(remembered);
         this.self = ControllerData.get(system).self();
@@ -94,7 +94,7 @@ final class TargetMemory {
     }
 
     /** The deployment's target as an earlier controller saved it; empty for none. */
-    Optional<GrantedTarget> remembered(DeploymentId deployment) {
+    public Optional<GrantedTarget> remembered(DeploymentId deployment) {
         return Optional.ofNullable(read.get(deployment));
     }
 
@@ -103,7 +103,7 @@ final class TargetMemory {
      *
      * @param order the manual order that holds; null for none
      */
-    void note(DeploymentId deployment, int target, @Nullable ScalingOrder order) {
+    public void note(DeploymentId deployment, int target, @Nullable ScalingOrder order) {
         GrantedTarget granted = new GrantedTarget(term, target, order);
         Change waiting = unwritten.get(deployment);
         if (waiting != null) {
@@ -118,7 +118,7 @@ final class TargetMemory {
      *
      * @param epochMillis when it was given, in milliseconds since 1970
      */
-    void noteCommand(DeploymentId deployment, int target, @Nullable ScalingOrder order, long epochMillis) {
+    public void noteCommand(DeploymentId deployment, int target, @Nullable ScalingOrder order, long epochMillis) {
         note(deployment, new GrantedTarget(term, target, order), epochMillis);
     }
 
@@ -128,7 +128,7 @@ final class TargetMemory {
     }
 
     /** Saves the targets of this turn: one update for each changed shard. */
-    void write() {
+    public void write() {
         unwritten.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         entry -> shardOf(entry.getKey().name()),
@@ -141,7 +141,7 @@ final class TargetMemory {
      * Reads entries that have changed, and returns those of other controllers that this one did not know. They are newer than
      * its own.
      */
-    Map<DeploymentId, GrantedTarget> readNew(Map<String, String> entries) {
+    public Map<DeploymentId, GrantedTarget> readNew(Map<String, String> entries) {
         Map<DeploymentId, GrantedTarget> unknown = new HashMap<>();
         String own = term.number() + ":" + term.holder() + ":";
         entries.forEach((name, text) -> {
@@ -162,13 +162,13 @@ final class TargetMemory {
     }
 
     /** Deletes the entry of a removed deployment with the next {@link #write}. */
-    void forget(DeploymentId deployment) {
+    public void forget(DeploymentId deployment) {
         unwritten.put(deployment, new Change(null, Change.DECIDED, read.get(deployment)));
         written.remove(deployment);
     }
 
     /** Deletes the entries of all other deployments with the next {@link #write}. */
-    void keepOnly(Set<DeploymentId> deployed) {
+    public void keepOnly(Set<DeploymentId> deployed) {
         read.keySet().stream().filter(known -> !deployed.contains(known)).forEach(this::forget);
     }
 

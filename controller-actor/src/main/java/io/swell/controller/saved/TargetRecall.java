@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -7,6 +7,7 @@ import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
+import io.swell.controller.ControllerLog;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  * Second phase of a controller that starts: reads the saved targets. Where no majority answers, the observed replicas
  * make up for it.
  */
-final class TargetRecall {
+public final class TargetRecall {
 
     private TargetRecall() {}
 
@@ -27,7 +28,7 @@ final class TargetRecall {
      *
      * @param nodes that are asked
      */
-    static Behavior<ControllerCommand> then(
+    public static Behavior<ControllerCommand> then(
             Term term,
             Replicator.ReadConsistency nodes,
             Function<Map<DeploymentId, GrantedTarget>, Behavior<ControllerCommand>> next) {

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -9,6 +9,8 @@ import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
+import io.swell.controller.ControllerActor;
+import io.swell.controller.ControllerLog;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import java.util.function.Function;
  * the holder's uid makes their terms different. It tries until a majority answers. Other messages are dropped
  * meanwhile: senders repeat what is not answered.
  */
-final class TermAcquisition {
+public final class TermAcquisition {
 
     static final Key<LWWMap<String, String>> KEY = LWWMapKey.create("swell-controller-term");
 
@@ -53,10 +55,10 @@ final class TermAcquisition {
     private static final long LIMIT = 1L << 31;
 
     /** The latest term has changed. */
-    record Heard(Term term) implements ControllerCommand.Local {
+    public record Heard(Term term) implements ControllerCommand.Local {
 
         /** Also true for the same number with another holder, whose entry has won over this one. */
-        boolean outranks(Term own) {
+        public boolean outranks(Term own) {
             return term.number() >= own.number() && !term.equals(own);
         }
     }
@@ -94,7 +96,7 @@ final class TermAcquisition {
      *
      * @param heard a term that another process knows, although the saved one may be lost; {@link Term#NONE} for none
      */
-    static Behavior<ControllerCommand> then(Term heard, Function<Term, Behavior<ControllerCommand>> next) {
+    public static Behavior<ControllerCommand> then(Term heard, Function<Term, Behavior<ControllerCommand>> next) {
         return Behaviors.setup(context -> {
             context.setLoggerName(ControllerActor.class); // or it would have that of the first class that logs
             return new TermAcquisition(context, heard, next).begin();

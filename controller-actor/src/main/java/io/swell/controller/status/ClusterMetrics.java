@@ -1,9 +1,9 @@
 package io.swell.controller.status;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.load.ProcessView;
-import io.swell.controller.scaling.DecisionReason;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;

@@ -3,12 +3,12 @@ package io.swell.controller.status;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.OngoingRequestsPolicy;
 import io.swell.controller.autoscaling.WholeReplicas;
-import io.swell.controller.scaling.Decision;
-import io.swell.controller.scaling.Decision.Basis;
-import io.swell.controller.scaling.Decision.Load;
-import io.swell.controller.scaling.Decision.Overridden;
-import io.swell.controller.scaling.Decision.Wanted;
-import io.swell.controller.scaling.DecisionReason;
+import io.swell.controller.decision.Decision;
+import io.swell.controller.decision.Decision.Basis;
+import io.swell.controller.decision.Decision.Load;
+import io.swell.controller.decision.Decision.Overridden;
+import io.swell.controller.decision.Decision.Wanted;
+import io.swell.controller.decision.DecisionReason;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,14 +1,14 @@
 package io.swell.controller.status;
 
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.Decision;
+import io.swell.controller.decision.DeploymentScaler;
+import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.DeploymentHealth;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
-import io.swell.controller.scaling.Autoscaler;
-import io.swell.controller.scaling.Decision;
-import io.swell.controller.scaling.DeploymentScaler;
-import io.swell.controller.scaling.ScalingOrder;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;

@@ -1,5 +1,7 @@
 package io.swell.controller.status;
 
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.Decision;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.DeploymentHealth;
 import io.swell.controller.fleet.FleetView;
@@ -9,9 +11,7 @@ import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.pace.ReportPace;
-import io.swell.controller.routing.PublishedRoutes;
-import io.swell.controller.scaling.Autoscaler;
-import io.swell.controller.scaling.Decision;
+import io.swell.controller.routes.PublishedRoutes;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
 import io.swell.shared.config.DeploymentConfig;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static io.swell.controller.autoscaling.metric.Told.A;
 import static io.swell.controller.autoscaling.metric.Told.ECHO;
@@ -11,8 +11,8 @@ import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.metric.MetricOverReplicas;
 import io.swell.controller.autoscaling.metric.Told;
+import io.swell.controller.decision.Autoscaler.Change;
 import io.swell.controller.load.Reported;
-import io.swell.controller.scaling.Autoscaler.Change;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class AutoscalerMetricsTest {
 
     private static final long SECOND = 1_000_000;
-    private static final String HERE = "io.swell.controller.scaling.AutoscalerMetricsTest$";
+    private static final String HERE = "io.swell.controller.decision.AutoscalerMetricsTest$";
 
     private final Autoscaler autoscaler =
             new Autoscaler(SwellSettings.fromConfig(ConfigFactory.load()).controller(), () -> 0);

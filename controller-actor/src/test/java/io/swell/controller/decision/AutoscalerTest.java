@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static io.swell.controller.load.Reported.A;
 import static io.swell.controller.load.Reported.B;
@@ -6,8 +6,8 @@ import static io.swell.controller.load.Reported.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.controller.decision.Autoscaler.Change;
 import io.swell.controller.load.Reported;
-import io.swell.controller.scaling.Autoscaler.Change;
 import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ControllerSettings;

@@ -1,9 +1,9 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.scaling.BudgetShares.Claim;
-import io.swell.controller.scaling.BudgetShares.Shares;
+import io.swell.controller.decision.BudgetShares.Claim;
+import io.swell.controller.decision.BudgetShares.Shares;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

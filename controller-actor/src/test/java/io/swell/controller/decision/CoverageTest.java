@@ -1,14 +1,14 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.AS_WANTED;
-import static io.swell.controller.scaling.DecisionReason.BELOW_HALF_COVERAGE;
-import static io.swell.controller.scaling.DecisionReason.CONTROLLER_LAGGING;
-import static io.swell.controller.scaling.DecisionReason.ENOUGH;
-import static io.swell.controller.scaling.DecisionReason.MISSING_COULD_CHANGE_IT;
-import static io.swell.controller.scaling.DecisionReason.NOT_WATCHED_YET;
-import static io.swell.controller.scaling.DecisionReason.NO_REPORTS;
-import static io.swell.controller.scaling.DecisionReason.OUT_OF_BOUNDS;
-import static io.swell.controller.scaling.DecisionReason.UNREACHABLE_PROCESS;
+import static io.swell.controller.decision.DecisionReason.AS_WANTED;
+import static io.swell.controller.decision.DecisionReason.BELOW_HALF_COVERAGE;
+import static io.swell.controller.decision.DecisionReason.CONTROLLER_LAGGING;
+import static io.swell.controller.decision.DecisionReason.ENOUGH;
+import static io.swell.controller.decision.DecisionReason.MISSING_COULD_CHANGE_IT;
+import static io.swell.controller.decision.DecisionReason.NOT_WATCHED_YET;
+import static io.swell.controller.decision.DecisionReason.NO_REPORTS;
+import static io.swell.controller.decision.DecisionReason.OUT_OF_BOUNDS;
+import static io.swell.controller.decision.DecisionReason.UNREACHABLE_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;

@@ -1,10 +1,10 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.controller.scaling.DecisionDryRun.Step;
+import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.controller.status.DecisionText;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;

@@ -1,14 +1,14 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.AT_MAXIMUM;
-import static io.swell.controller.scaling.DecisionReason.AT_MINIMUM;
-import static io.swell.controller.scaling.DecisionReason.COLD_START;
-import static io.swell.controller.scaling.DecisionReason.ENOUGH;
-import static io.swell.controller.scaling.DecisionReason.NOTHING_RUNS;
-import static io.swell.controller.scaling.DecisionReason.OUT_OF_BOUNDS;
-import static io.swell.controller.scaling.DecisionReason.WAITS_FOR_DOWNSCALE_DELAY;
-import static io.swell.controller.scaling.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.DecisionReason.AT_MAXIMUM;
+import static io.swell.controller.decision.DecisionReason.AT_MINIMUM;
+import static io.swell.controller.decision.DecisionReason.COLD_START;
+import static io.swell.controller.decision.DecisionReason.ENOUGH;
+import static io.swell.controller.decision.DecisionReason.NOTHING_RUNS;
+import static io.swell.controller.decision.DecisionReason.OUT_OF_BOUNDS;
+import static io.swell.controller.decision.DecisionReason.WAITS_FOR_DOWNSCALE_DELAY;
+import static io.swell.controller.decision.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

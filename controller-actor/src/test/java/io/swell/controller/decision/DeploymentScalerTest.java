@@ -1,10 +1,10 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.AS_WANTED;
-import static io.swell.controller.scaling.DecisionReason.ENOUGH;
-import static io.swell.controller.scaling.DecisionReason.OUT_OF_BOUNDS;
-import static io.swell.controller.scaling.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.DecisionReason.AS_WANTED;
+import static io.swell.controller.decision.DecisionReason.ENOUGH;
+import static io.swell.controller.decision.DecisionReason.OUT_OF_BOUNDS;
+import static io.swell.controller.decision.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 

@@ -1,6 +1,6 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;

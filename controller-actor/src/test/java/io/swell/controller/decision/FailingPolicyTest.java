@@ -1,9 +1,9 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.OUT_OF_BOUNDS;
-import static io.swell.controller.scaling.DecisionReason.POLICY_ANSWER_INVALID;
-import static io.swell.controller.scaling.DecisionReason.POLICY_FAILED;
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.DecisionReason.OUT_OF_BOUNDS;
+import static io.swell.controller.decision.DecisionReason.POLICY_ANSWER_INVALID;
+import static io.swell.controller.decision.DecisionReason.POLICY_FAILED;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingContext;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static io.swell.shared.config.AggregationFunction.MAX;
 import static io.swell.shared.config.AggregationFunction.MEAN;

@@ -1,17 +1,17 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.FALLBACK;
-import static io.swell.controller.scaling.DecisionReason.NO_REPORTS;
-import static io.swell.controller.scaling.DecisionReason.PAUSED;
-import static io.swell.controller.scaling.DecisionReason.RECOMMENDS_ONLY;
-import static io.swell.controller.scaling.DecisionReason.SCALED_BY_HAND;
-import static io.swell.controller.scaling.DecisionReason.WAITS_FOR_DOWNSCALE_DELAY;
-import static io.swell.controller.scaling.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
+import static io.swell.controller.decision.DecisionReason.FALLBACK;
+import static io.swell.controller.decision.DecisionReason.NO_REPORTS;
+import static io.swell.controller.decision.DecisionReason.PAUSED;
+import static io.swell.controller.decision.DecisionReason.RECOMMENDS_ONLY;
+import static io.swell.controller.decision.DecisionReason.SCALED_BY_HAND;
+import static io.swell.controller.decision.DecisionReason.WAITS_FOR_DOWNSCALE_DELAY;
+import static io.swell.controller.decision.DecisionReason.WAITS_FOR_UPSCALE_DELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
-import io.swell.controller.scaling.ScalingOrder.Kind;
+import io.swell.controller.decision.ScalingOrder.Kind;
 import io.swell.shared.config.FallbackConfig;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.config.ScheduleWindow;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyNamesTest {
 
-    private static final String HERE = "io.swell.controller.scaling.PolicyNamesTest$";
+    private static final String HERE = "io.swell.controller.decision.PolicyNamesTest$";
 
     /** A custom policy. */
     public static final class NightShift implements AutoscalingPolicy {

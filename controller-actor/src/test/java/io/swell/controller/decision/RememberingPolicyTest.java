@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static io.swell.controller.load.Reported.A;
 import static io.swell.controller.load.Reported.ECHO;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RememberingPolicyTest {
 
     private static final long SECOND = 1_000_000;
-    private static final String HERE = "io.swell.controller.scaling.RememberingPolicyTest$";
+    private static final String HERE = "io.swell.controller.decision.RememberingPolicyTest$";
 
     private final Autoscaler autoscaler = newAutoscaler();
 
@@ -149,7 +149,7 @@ class RememberingPolicyTest {
         assertThat(AutoscalingPolicy.remembers("adaptive")).isTrue();
         assertThat(AutoscalingPolicy.remembers("panic-window")).isFalse();
         assertThat(AutoscalingPolicy.remembers("com.acme.Missing")).isFalse();
-        assertThat(AutoscalingPolicy.remembers("io.swell.controller.scaling.PolicyNamesTest$NightShift"))
+        assertThat(AutoscalingPolicy.remembers("io.swell.controller.decision.PolicyNamesTest$NightShift"))
                 .isFalse();
     }
 

@@ -1,4 +1,4 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,12 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
 import static io.swell.controller.load.Reported.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.decision.Autoscaler.Change;
+import io.swell.controller.decision.ScalingOrder.Kind;
 import io.swell.controller.load.Reported;
-import io.swell.controller.scaling.Autoscaler.Change;
-import io.swell.controller.scaling.ScalingOrder.Kind;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BudgetConfig;

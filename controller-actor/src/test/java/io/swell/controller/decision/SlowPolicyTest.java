@@ -1,8 +1,8 @@
-package io.swell.controller.scaling;
+package io.swell.controller.decision;
 
-import static io.swell.controller.scaling.DecisionReason.POLICY_FAILED;
-import static io.swell.controller.scaling.DecisionReason.POLICY_OVERRAN;
-import static io.swell.controller.scaling.Declared.deployment;
+import static io.swell.controller.decision.DecisionReason.POLICY_FAILED;
+import static io.swell.controller.decision.DecisionReason.POLICY_OVERRAN;
+import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingContext;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.swell.controller.ControllerActor;
+import io.swell.controller.ControllerFixture;
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.SwellSettings;

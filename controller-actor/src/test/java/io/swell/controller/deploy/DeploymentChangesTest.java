@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,10 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.controller.ControllerFixture;
+import io.swell.controller.saved.AppliedMemory;
+import io.swell.controller.saved.ControllerData;
+import io.swell.controller.saved.PolicyMemory;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ChangeAnswer.Outcome;

@@ -1,10 +1,11 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.swell.controller.ControllerFixture;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ControllerCommand;

@@ -1,4 +1,4 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,14 +1,14 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
-import static io.swell.controller.routing.RoutingScene.ECHO;
-import static io.swell.controller.routing.RoutingScene.OTHER;
-import static io.swell.controller.routing.RoutingScene.TERM;
-import static io.swell.controller.routing.RoutingScene.process;
-import static io.swell.controller.routing.RoutingScene.replica;
-import static io.swell.controller.routing.RoutingScene.report;
+import static io.swell.controller.routes.RoutingScene.ECHO;
+import static io.swell.controller.routes.RoutingScene.OTHER;
+import static io.swell.controller.routes.RoutingScene.TERM;
+import static io.swell.controller.routes.RoutingScene.process;
+import static io.swell.controller.routes.RoutingScene.replica;
+import static io.swell.controller.routes.RoutingScene.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.routing.RoutingBook.Outgoing;
+import io.swell.controller.routes.RoutingBook.Outgoing;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;

@@ -1,9 +1,9 @@
-package io.swell.controller.routing;
+package io.swell.controller.routes;
 
-import static io.swell.controller.routing.RoutingScene.process;
+import static io.swell.controller.routes.RoutingScene.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.routing.RoutingBook.Outgoing;
+import io.swell.controller.routes.RoutingBook.Outgoing;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;

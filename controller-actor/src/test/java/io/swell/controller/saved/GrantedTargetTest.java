@@ -1,10 +1,10 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.swell.controller.scaling.ScalingOrder;
-import io.swell.controller.scaling.ScalingOrder.Kind;
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.decision.ScalingOrder.Kind;
 import io.swell.shared.protocol.Term;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +9,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
-import io.swell.controller.scaling.PolicyState;
+import io.swell.controller.ControllerFixture;
+import io.swell.controller.decision.PolicyState;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.ControllerCommand;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,9 +11,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.controller.ControllerFixture;
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.RememberingPolicy;
-import io.swell.controller.scaling.PolicyState;
+import io.swell.controller.decision.PolicyState;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class PolicyMemoryTest {
 
-    private static final String DIARY = "io.swell.controller.PolicyMemoryTest$Diary";
+    private static final String DIARY = "io.swell.controller.saved.PolicyMemoryTest$Diary";
 
     /** Wants no replicas. Its state counts the controllers that have run it, starting at 2. */
     public static final class Diary implements RememberingPolicy {

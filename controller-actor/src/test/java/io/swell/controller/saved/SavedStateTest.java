@@ -1,10 +1,10 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.state.SavedEntry;
-import io.swell.controller.state.SavedEntry.Kind;
-import io.swell.controller.state.StateFile;
+import io.swell.controller.saved.file.SavedEntry;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.controller.saved.file.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

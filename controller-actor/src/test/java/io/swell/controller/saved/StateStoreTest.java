@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,11 +11,12 @@ import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
-import io.swell.controller.applied.AppliedDeployment;
-import io.swell.controller.state.EntryTime;
-import io.swell.controller.state.SavedEntry;
-import io.swell.controller.state.SavedEntry.Kind;
-import io.swell.controller.state.StateFile;
+import io.swell.controller.ControllerFixture;
+import io.swell.controller.deploy.applied.AppliedDeployment;
+import io.swell.controller.saved.file.EntryTime;
+import io.swell.controller.saved.file.SavedEntry;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.controller.saved.file.StateFile;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ScaleByHand;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.serialization.SerializationExtension;
+import io.swell.controller.ControllerFixture;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;

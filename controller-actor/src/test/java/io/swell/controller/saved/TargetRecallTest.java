@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.saved;
 
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,7 @@ import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
+import io.swell.controller.ControllerFixture;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.StatusPage;

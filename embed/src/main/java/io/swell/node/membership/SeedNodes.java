@@ -23,7 +23,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
 import com.typesafe.config.Config;
 import io.swell.controller.ControllerSingleton;
-import io.swell.controller.SavedState;
+import io.swell.controller.saved.SavedState;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.id.ProcessId;

@@ -12,7 +12,7 @@ import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.handle.AnsweredRequest;
-import io.swell.replica.ReplicaListener;
+import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;

@@ -3,9 +3,9 @@ package io.swell.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.load.ProcessView;
-import io.swell.controller.scaling.DecisionReason;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;

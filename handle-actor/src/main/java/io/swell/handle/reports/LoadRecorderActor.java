@@ -1,4 +1,4 @@
-package io.swell.handle.recording;
+package io.swell.handle.reports;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.swell.handle.metrics.MetricsPusherActor;
 import io.swell.shared.config.RecorderSettings;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.PusherCommand;

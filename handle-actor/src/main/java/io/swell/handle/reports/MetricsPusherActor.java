@@ -1,4 +1,4 @@
-package io.swell.handle.metrics;
+package io.swell.handle.reports;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;

@@ -1,4 +1,4 @@
-package io.swell.handle.recording;
+package io.swell.handle.reports;
 
 import java.io.IOException;
 import java.nio.file.Path;

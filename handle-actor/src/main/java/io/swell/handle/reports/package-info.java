@@ -1,8 +1,5 @@
-/**
- * Reports the load of one process: an actor around {@code io.swell.shared.report}. Read {@link
- * io.swell.handle.metrics.MetricsPusherActor} first.
- */
+/** Sends the load of all handles of a process to the controller, and records it in a file. */
 @NullMarked
-package io.swell.handle.metrics;
+package io.swell.handle.reports;
 
 import org.jspecify.annotations.NullMarked;

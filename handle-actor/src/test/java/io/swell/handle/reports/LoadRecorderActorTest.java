@@ -1,4 +1,4 @@
-package io.swell.handle.recording;
+package io.swell.handle.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import io.swell.handle.metrics.MetricsPusherActor.TakeSample;
+import io.swell.handle.reports.MetricsPusherActor.TakeSample;
 import io.swell.shared.config.RecorderSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

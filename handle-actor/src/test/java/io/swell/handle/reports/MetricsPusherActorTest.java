@@ -1,13 +1,13 @@
-package io.swell.handle.metrics;
+package io.swell.handle.reports;
 
-import static io.swell.handle.metrics.PusherFixture.INTERVAL;
-import static io.swell.handle.metrics.PusherFixture.PROCESS;
-import static io.swell.handle.metrics.PusherFixture.TERM;
+import static io.swell.handle.reports.PusherFixture.INTERVAL;
+import static io.swell.handle.reports.PusherFixture.PROCESS;
+import static io.swell.handle.reports.PusherFixture.TERM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
-import io.swell.handle.metrics.MetricsPusherActor.NoteRouting;
-import io.swell.handle.metrics.MetricsPusherActor.NoteUrgency;
+import io.swell.handle.reports.MetricsPusherActor.NoteRouting;
+import io.swell.handle.reports.MetricsPusherActor.NoteUrgency;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;

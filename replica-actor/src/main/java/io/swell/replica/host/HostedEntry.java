@@ -1,6 +1,7 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import akka.actor.typed.ActorRef;
+import io.swell.replica.running.RequestGauge;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
@@ -10,10 +11,10 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /** The state of one replica at its host. Changes that are not legal in its phase are ignored. */
-final class HostedEntry {
+public final class HostedEntry {
 
     /** Longest cause: one report contains the causes of all failed replicas. */
-    static final int LONGEST_DETAIL = 500;
+    public static final int LONGEST_DETAIL = 500;
 
     private final ReplicaId replica;
     private final String version;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import akka.actor.ActorPath;
 import akka.actor.DeadLetter;
@@ -17,14 +17,14 @@ import java.nio.charset.StandardCharsets;
  * Refuses requests that reach a replica of this process after its end, so that their handles send them to other
  * replicas. Without an answer they would fail.
  */
-final class LateRequests {
+public final class LateRequests {
 
     private static final String SEPARATOR = ":";
 
     private LateRequests() {}
 
     /** @param host parent of the replicas, whose names are {@link #nameOf} */
-    static Behavior<DeadLetter> create(ActorPath host) {
+    public static Behavior<DeadLetter> create(ActorPath host) {
         return Behaviors.setup(context -> {
             context.getSystem().eventStream().tell(new EventStream.Subscribe<>(DeadLetter.class, context.getSelf()));
             return Behaviors.receiveMessage(letter -> {
@@ -39,7 +39,7 @@ final class LateRequests {
     }
 
     /** The actor name of a replica; unique if the number is. */
-    static String nameOf(ReplicaId replica, long number) {
+    public static String nameOf(ReplicaId replica, long number) {
         return replica.deployment()
                 + SEPARATOR
                 + URLEncoder.encode(replica.suffix(), StandardCharsets.UTF_8)

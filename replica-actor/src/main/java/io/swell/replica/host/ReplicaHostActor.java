@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
@@ -12,6 +12,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
+import io.swell.replica.running.FailedStarts;
+import io.swell.replica.running.Failures;
+import io.swell.replica.running.HandlerFactories;
+import io.swell.replica.running.ReplicaActor;
+import io.swell.replica.running.ReplicaLog;
+import io.swell.replica.running.ReplicaNews;
+import io.swell.replica.running.RequestGauge;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;

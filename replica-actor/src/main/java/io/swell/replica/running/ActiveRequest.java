@@ -1,5 +1,6 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
+import io.swell.replica.RequestContext;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.trace.Tracing;

@@ -1,10 +1,10 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
-import io.swell.replica.GuardedHandler.Outcome;
+import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  * <p>If a connection has no room, an answer waits in this process. Methods return whether it was sent at once; otherwise
  * {@code whenSent} runs later.
  */
-final class Answers {
+public final class Answers {
 
     private final ReplicaId replica;
     private final Serialization serialization;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The thread that runs a replica's user code, if any. While it blocks, the replica receives no orders, and its host can
  * only interrupt it.
  */
-final class CallingThread {
+public final class CallingThread {
 
     private @Nullable Thread inside;
 
@@ -35,7 +35,7 @@ final class CallingThread {
         return inside != null;
     }
 
-    synchronized void interrupt() {
+    public synchronized void interrupt() {
         if (inside != null) {
             inside.interrupt();
         }

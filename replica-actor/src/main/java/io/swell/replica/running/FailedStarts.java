@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import io.swell.shared.id.DeploymentId;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Counts the starts that failed in a row in this process. Starts are repeated for as long as a deployment cannot start, so that of
  * thousands of deployments the log would fill a disk. Thread-safe.
  */
-final class FailedStarts {
+public final class FailedStarts {
 
     /** Of deployments. With more, all begin anew. */
     private static final int MOST = 100_000;

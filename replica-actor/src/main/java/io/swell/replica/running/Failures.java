@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import io.swell.shared.input.ShortText;
 import java.lang.reflect.InvocationTargetException;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Formats exceptions of user code. It limits the length, and does not throw even if the exception's own methods do.
  */
-final class Failures {
+public final class Failures {
 
     /** Longer messages are shortened: a too large answer would be lost. */
     static final int LONGEST_MESSAGE = 2_000;
@@ -60,7 +60,7 @@ final class Failures {
      * Class and message of the original exception, without control characters: operators see them in terminals and
      * logs, and the message may contain text of a request.
      */
-    static String rootCause(Throwable failure) {
+    public static String rootCause(Throwable failure) {
         Throwable current = failure;
         for (int depth = 0; depth < DEEPEST_CAUSE; depth++) {
             Throwable cause = causeOf(current);

@@ -1,6 +1,8 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,5 +1,8 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;

@@ -1,5 +1,9 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.host.HostedEntry;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
@@ -38,7 +42,7 @@ public final class HandlerFactories {
      * Problems that keep replicas from starting in this process, by version of their spec; empty for none known. Runs
      * no constructor.
      */
-    Map<String, String> problemsOf(List<NeededHandler> handlers) {
+    public Map<String, String> problemsOf(List<NeededHandler> handlers) {
         Map<String, String> problems = new HashMap<>();
         handlers.forEach(needed -> problems.put(
                 needed.version(),

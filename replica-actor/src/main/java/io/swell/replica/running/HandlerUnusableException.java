@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 /** A deployment's handler cannot be created. The message is for the author of the configuration. */
 final class HandlerUnusableException extends Exception {

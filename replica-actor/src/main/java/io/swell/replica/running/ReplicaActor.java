@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
@@ -13,7 +13,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.swell.replica.GuardedHandler.Outcome;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
@@ -33,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  * <p>After it has drained it waits for its host's order to stop. If it cannot start or continue, it tells its host why
  * and ends. Restarting it in place would hide crashes from the controller, which delays starts after failures.
  */
-final class ReplicaActor {
+public final class ReplicaActor {
 
     /** Orders of its host. */
-    enum Order implements ReplicaCommand.Local {
+    public enum Order implements ReplicaCommand.Local {
         DRAIN,
         STOP
     }
@@ -92,7 +93,7 @@ final class ReplicaActor {
     private boolean hasFailedToStart;
 
     /** Props for its mailbox, in which messages about abandoned requests come first. */
-    static Props props(String dispatcher) {
+    public static Props props(String dispatcher) {
         return MailboxSelector.fromConfig("akka.actor.mailbox.unbounded-control-aware-queue-based")
                 .withDispatcherFromConfig(dispatcher);
     }
@@ -103,7 +104,7 @@ final class ReplicaActor {
      * @param gauge tells the host how busy the replica is
      * @param failedStarts of the host's replicas
      */
-    static Behavior<ReplicaCommand> create(
+    public static Behavior<ReplicaCommand> create(
             ReplicaId replica,
             ReplicaSpec spec,
             HandlerFactories factories,

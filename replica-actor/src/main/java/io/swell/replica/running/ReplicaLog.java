@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** All log messages of this module. Thread-safe. */
-final class ReplicaLog {
+public final class ReplicaLog {
 
     private static final Logger LOGGER = LoggerFactory.getLogger("io.swell.replica");
 
     private final String source;
 
     /** @param source the replica or the host */
-    ReplicaLog(String source) {
+    public ReplicaLog(String source) {
         this.source = source;
     }
 
@@ -108,15 +108,15 @@ final class ReplicaLog {
         LOGGER.info("Replica stopped. replica={}", source);
     }
 
-    void hosting(String dispatcher) {
+    public void hosting(String dispatcher) {
         LOGGER.info("Host is ready for replicas. host={} dispatcher={}", source, dispatcher);
     }
 
-    void controllerIntroduced(Term term) {
+    public void controllerIntroduced(Term term) {
         LOGGER.info("Host has a new controller. host={} term={}", source, term.number());
     }
 
-    void lowerTermRefused(Object order, Term highest, long refusedSoFar) {
+    public void lowerTermRefused(Object order, Term highest, long refusedSoFar) {
         LOGGER.warn(
                 "Refused an order of a controller that was replaced. host={} order={} highestTerm={} refusedSoFar={}",
                 source,
@@ -125,7 +125,7 @@ final class ReplicaLog {
                 refusedSoFar);
     }
 
-    void handlerBlocks(DeploymentId deployment, String handler, Duration perCall) {
+    public void handlerBlocks(DeploymentId deployment, String handler, Duration perCall) {
         LOGGER.warn(
                 "Handler {} blocks its replica's thread for {} ms per request while other requests wait. Let it do the"
                         + " blocking work on replica.executor(), the executor of its ReplicaContext. deployment={}",
@@ -134,15 +134,15 @@ final class ReplicaLog {
                 deployment);
     }
 
-    void startIgnored(Object replica, String why) {
+    public void startIgnored(Object replica, String why) {
         LOGGER.info("Ignored an order to start a replica: {}. host={} replica={}", why, source, replica);
     }
 
-    void replicaEndedUnasked(Object replica, String detail) {
+    public void replicaEndedUnasked(Object replica, String detail) {
         LOGGER.warn("Replica ended without an order: {}. host={} replica={}", detail, source, replica);
     }
 
-    void lost(Object replica) {
+    public void lost(Object replica) {
         LOGGER.error(
                 "Replica does not end because its code blocks and ignores interrupts; its thread and memory are lost until"
                         + " the process ends. host={} replica={}",
@@ -150,15 +150,15 @@ final class ReplicaLog {
                 replica);
     }
 
-    void leaving(Duration limit, int replicas) {
+    public void leaving(Duration limit, int replicas) {
         LOGGER.info("Host leaves. host={} limit={} replicas={}", source, DurationText.of(limit), replicas);
     }
 
-    void drainsByItself(int replicas) {
+    public void drainsByItself(int replicas) {
         LOGGER.warn("Host drains replicas that were not replaced elsewhere. host={} replicas={}", source, replicas);
     }
 
-    void left(int remaining) {
+    public void left(int remaining) {
         LOGGER.info("Host has left. host={} replicasRemaining={}", source, remaining);
     }
 

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import io.swell.shared.id.MetricName;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The latest value of each metric that one replica recorded. Any thread may write; one thread reads. */
-final class ReplicaMetrics {
+public final class ReplicaMetrics {
 
     static final int MOST_NAMES = 16;
 
@@ -15,7 +15,7 @@ final class ReplicaMetrics {
     private final Consumer<ReplicaMetrics> onFirst;
 
     /** @param onFirst receives this object when the first value is recorded, on the recording thread */
-    ReplicaMetrics(Consumer<ReplicaMetrics> onFirst) {
+    public ReplicaMetrics(Consumer<ReplicaMetrics> onFirst) {
         this.onFirst = onFirst;
     }
 
@@ -24,7 +24,7 @@ final class ReplicaMetrics {
      *
      * @throws IllegalArgumentException if it is not finite, the name is not legal, or there are too many names
      */
-    void record(String name, double value) {
+    public void record(String name, double value) {
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("metric " + name + " must be finite, was: " + value);
         }
@@ -46,7 +46,7 @@ final class ReplicaMetrics {
         }
     }
 
-    void forEach(BiConsumer<String, Double> each) {
+    public void forEach(BiConsumer<String, Double> each) {
         values.forEach(each);
     }
 }

@@ -1,11 +1,11 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import java.time.Duration;
 
 /** Messages of a replica to its host. */
-sealed interface ReplicaNews extends HostCommand.Local {
+public sealed interface ReplicaNews extends HostCommand.Local {
 
     ReplicaId replica();
 

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * Measures how busy a replica is. The replica writes; its host reads at any time, even while user code blocks the
  * replica's thread.
  */
-final class RequestGauge {
+public final class RequestGauge {
 
     /** Fewer requests do not show how long the next ones take. */
     private static final int ENOUGH_TO_JUDGE = 100;
@@ -33,19 +33,19 @@ final class RequestGauge {
      * @param gracefulShutdownTimeout how long a draining replica may finish its requests
      * @param served receives the duration of each request, in nanoseconds
      */
-    RequestGauge(Duration gracefulShutdownTimeout, LongSupplier nanoTime, LongConsumer served) {
+    public RequestGauge(Duration gracefulShutdownTimeout, LongSupplier nanoTime, LongConsumer served) {
         this.gracefulShutdownTimeout = gracefulShutdownTimeout;
         this.safeNanos = gracefulShutdownTimeout.dividedBy(SAFELY_SHORTER).toNanos();
         this.nanoTime = nanoTime;
         this.served = served;
     }
 
-    CallingThread thread() {
+    public CallingThread thread() {
         return thread;
     }
 
     /** How long the replica may take to drain. */
-    Duration gracefulShutdownTimeout() {
+    public Duration gracefulShutdownTimeout() {
         return gracefulShutdownTimeout;
     }
 
@@ -70,7 +70,7 @@ final class RequestGauge {
     /**
      * Requests that a drain may interrupt: all present ones, or none if earlier ones were much shorter than a drain.
      */
-    int atRisk() {
+    public int atRisk() {
         int requests = ongoing;
         boolean isShort = ended.get() >= ENOUGH_TO_JUDGE
                 && longestNanos <= safeNanos

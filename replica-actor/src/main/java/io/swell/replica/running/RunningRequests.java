@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.HandleCommand;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;

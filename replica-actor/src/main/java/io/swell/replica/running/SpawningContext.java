@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.swell.replica.ReplicaContext;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import static io.swell.replica.TestSystems.SETTINGS;
 import static io.swell.replica.TestSystems.SUMMARIZER;
@@ -13,6 +13,11 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
+import io.swell.replica.running.HandlerFactories;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -34,15 +39,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A host with a probe as controller. Its replicas take their handlers from {@link #handlers}. */
-final class HostFixture implements AutoCloseable {
+public final class HostFixture implements AutoCloseable {
 
-    static final ProcessId PROCESS = new ProcessId("127.0.0.1:2551", 7);
-    static final Term TERM = new Term(3, 1);
+    public static final ProcessId PROCESS = new ProcessId("127.0.0.1:2551", 7);
+    public static final Term TERM = new Term(3, 1);
 
-    final ActorTestKit kit = TestSystems.withManualTime();
-    final ManualTime time = ManualTime.get(kit.system());
+    public final ActorTestKit kit = TestSystems.withManualTime();
+    public final ManualTime time = ManualTime.get(kit.system());
     final TestProbe<ControllerCommand> controller = kit.createTestProbe(ControllerCommand.class);
-    final Queue<RequestHandler<?, ?>> handlers = new ConcurrentLinkedQueue<>();
+    public final Queue<RequestHandler<?, ?>> handlers = new ConcurrentLinkedQueue<>();
     /** The contexts of all handlers created so far. */
     final Queue<ReplicaContext> contexts = new ConcurrentLinkedQueue<>();
 
@@ -52,7 +57,7 @@ final class HostFixture implements AutoCloseable {
     /** The replicas known to a controller that has received every report. */
     final Map<ReplicaId, HostedReplica> shown = new LinkedHashMap<>();
 
-    final ActorRef<HostCommand> host = kit.spawn(ReplicaHostActor.create(
+    public final ActorRef<HostCommand> host = kit.spawn(ReplicaHostActor.create(
             PROCESS,
             SETTINGS,
             new HandlerFactories(getClass().getClassLoader()).register(SUMMARIZER, this::nextHandler),
@@ -70,7 +75,7 @@ final class HostFixture implements AutoCloseable {
         return next != null ? next : PromisedHandler.started();
     }
 
-    HostFixture introduced() {
+    public HostFixture introduced() {
         host.tell(new IntroduceController(TERM, controller.getRef()));
         acknowledge(nextReport());
         return this;
@@ -80,16 +85,16 @@ final class HostFixture implements AutoCloseable {
         host.tell(new StartReplica(TERM, replica, TestSystems.spec(2)));
     }
 
-    void drain(ReplicaId replica) {
+    public void drain(ReplicaId replica) {
         host.tell(new DrainReplica(TERM, replica));
     }
 
-    void stop(ReplicaId replica) {
+    public void stop(ReplicaId replica) {
         host.tell(new StopReplica(TERM, replica));
     }
 
     /** The next report; its content is applied to {@link #shown}. */
-    HostReport nextReport() {
+    public HostReport nextReport() {
         HostReport report = controller.expectMessageClass(HostReport.class);
         if (report.base() == HostReport.EVERYTHING) {
             shown.clear();
@@ -104,7 +109,7 @@ final class HostFixture implements AutoCloseable {
     }
 
     /** Waits for the report after which all the host's replicas are in these phases. */
-    HostReport awaitPhases(Map<ReplicaId, ReplicaPhase> phases) {
+    public HostReport awaitPhases(Map<ReplicaId, ReplicaPhase> phases) {
         HostReport report = nextReport();
         for (int tries = 0; tries < 20 && !phases().equals(phases); tries++) {
             report = nextReport();
@@ -113,18 +118,18 @@ final class HostFixture implements AutoCloseable {
         return report;
     }
 
-    HostedReplica awaitPhase(ReplicaId replica, ReplicaPhase phase) {
+    public HostedReplica awaitPhase(ReplicaId replica, ReplicaPhase phase) {
         awaitPhases(Map.of(replica, phase));
         return requireNonNull(shown.get(replica));
     }
 
-    HostedReplica running(ReplicaId replica) {
+    public HostedReplica running(ReplicaId replica) {
         start(replica);
         return awaitPhase(replica, ReplicaPhase.RUNNING);
     }
 
     /** Waits until the host has processed all messages so far. */
-    void letHostCatchUp() {
+    public void letHostCatchUp() {
         TestProbe<Object> asker = kit.createTestProbe(Object.class);
         Adapter.toClassic(host).tell(new Identify("caught up"), Adapter.toClassic(asker.getRef()));
         asker.expectMessageClass(ActorIdentity.class);

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,9 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
+import io.swell.replica.TestSystems;
+import io.swell.replica.running.ReplicaMetrics;
+import io.swell.replica.running.ReplicaNews;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.CRASHED;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINED;
@@ -9,6 +9,7 @@ import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.START_FAIL
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.ReplicaCommand;
 import org.junit.jupiter.api.Test;

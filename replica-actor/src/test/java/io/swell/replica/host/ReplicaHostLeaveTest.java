@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINED;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINING;
@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.TestSystems;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;

@@ -1,6 +1,6 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
-import static io.swell.replica.HostFixture.TERM;
+import static io.swell.replica.host.HostFixture.TERM;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.CRASHED;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINED;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINING;
@@ -13,6 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;

@@ -1,10 +1,12 @@
-package io.swell.replica;
+package io.swell.replica.host;
 
-import static io.swell.replica.HostFixture.TERM;
+import static io.swell.replica.host.HostFixture.TERM;
 import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.TestSystems;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;

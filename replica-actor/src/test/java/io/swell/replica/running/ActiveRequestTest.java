@@ -1,8 +1,9 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;

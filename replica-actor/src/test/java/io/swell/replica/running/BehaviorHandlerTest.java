@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
+import io.swell.replica.BehaviorRequest;
+import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.time.Duration;

@@ -1,9 +1,13 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
+import io.swell.replica.host.HostFixture;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.HandleCommand;

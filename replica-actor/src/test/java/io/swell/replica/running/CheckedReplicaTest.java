@@ -1,7 +1,9 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;

@@ -1,8 +1,11 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.TestSystems;
+import io.swell.replica.host.HostedEntry;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
 import java.util.List;

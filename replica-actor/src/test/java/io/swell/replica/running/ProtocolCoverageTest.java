@@ -1,7 +1,8 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.replica.PromisedHandler;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;

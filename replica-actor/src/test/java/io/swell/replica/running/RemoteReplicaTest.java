@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,10 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
+import io.swell.replica.host.LateRequests;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;

@@ -1,10 +1,13 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.TestSystems;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
@@ -16,7 +19,7 @@ import java.time.Duration;
 /** A replica with probes as host and handle. */
 final class ReplicaFixture implements AutoCloseable {
 
-    static final ReplicaId REPLICA = TestSystems.replica("a1");
+    public static final ReplicaId REPLICA = TestSystems.replica("a1");
 
     final ActorTestKit kit = TestSystems.withManualTime();
     final ManualTime time = ManualTime.get(kit.system());

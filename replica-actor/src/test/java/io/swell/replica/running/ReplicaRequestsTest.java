@@ -1,10 +1,13 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
-import static io.swell.replica.ReplicaFixture.REPLICA;
+import static io.swell.replica.running.ReplicaFixture.REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.ActorRef;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;

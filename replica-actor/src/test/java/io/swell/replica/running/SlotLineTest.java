@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import com.typesafe.config.ConfigFactory;
-import io.swell.replica.SlotLine.Offer;
+import io.swell.replica.running.SlotLine.Offer;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;

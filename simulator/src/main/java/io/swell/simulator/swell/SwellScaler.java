@@ -1,8 +1,8 @@
 package io.swell.simulator.swell;
 
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.Decision;
 import io.swell.controller.pace.TickSchedule;
-import io.swell.controller.scaling.Autoscaler;
-import io.swell.controller.scaling.Decision;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;

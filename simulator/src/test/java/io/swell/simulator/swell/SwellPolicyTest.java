@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.ConfigFactory;
-import io.swell.controller.scaling.DecisionDryRun;
+import io.swell.controller.decision.DecisionDryRun;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;

@@ -1,4 +1,4 @@
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
 import java.util.List;
 

@@ -1,7 +1,7 @@
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
+import io.swell.cli.simulate.report.Report;
 import io.swell.node.page.PlotLibrary;
-import io.swell.node.simulate.report.Report;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.timeline.LoadTimeline;
 import io.swell.simulator.timeline.RunTimeline;

@@ -1,11 +1,11 @@
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.node.simulate.report.Report;
+import io.swell.cli.simulate.report.Report;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.frontier.Frontier;
 import io.swell.simulator.timeline.LoadTimeline;

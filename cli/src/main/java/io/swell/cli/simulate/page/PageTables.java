@@ -1,8 +1,8 @@
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
-import io.swell.node.simulate.report.FrontierTable;
-import io.swell.node.simulate.report.OutcomeTable;
-import io.swell.node.simulate.report.Report;
+import io.swell.cli.simulate.report.FrontierTable;
+import io.swell.cli.simulate.report.OutcomeTable;
+import io.swell.cli.simulate.report.Report;
 import io.swell.simulator.timeline.RunTimeline;
 import io.swell.simulator.timeline.RunTimeline.Decision;
 import java.util.ArrayList;

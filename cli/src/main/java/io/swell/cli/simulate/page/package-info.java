@@ -1,7 +1,7 @@
 /**
- * A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.node.simulate.page.Page} first.
+ * A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.cli.simulate.page.Page} first.
  */
 @NullMarked
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
 import org.jspecify.annotations.NullMarked;

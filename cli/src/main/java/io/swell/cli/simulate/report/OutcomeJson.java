@@ -1,4 +1,4 @@
-package io.swell.node.simulate.report;
+package io.swell.cli.simulate.report;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;

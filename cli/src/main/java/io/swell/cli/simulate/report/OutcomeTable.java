@@ -1,7 +1,7 @@
-package io.swell.node.simulate.report;
+package io.swell.cli.simulate.report;
 
-import io.swell.node.text.Figures;
-import io.swell.node.text.TextTable;
+import io.swell.cli.text.Figures;
+import io.swell.cli.text.TextTable;
 import io.swell.simulator.Outcome;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.swell.node.simulate.report;
+package io.swell.cli.simulate.report;
 
-import io.swell.node.text.Figures;
+import io.swell.cli.text.Figures;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.bound.LowerBound;

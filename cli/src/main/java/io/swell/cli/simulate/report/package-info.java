@@ -1,7 +1,7 @@
 /**
- * The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.node.simulate.report.Report} first.
+ * The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.cli.simulate.report.Report} first.
  */
 @NullMarked
-package io.swell.node.simulate.report;
+package io.swell.cli.simulate.report;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.swell.node.simulate.page;
+package io.swell.cli.simulate.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

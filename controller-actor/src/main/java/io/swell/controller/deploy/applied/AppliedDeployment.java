@@ -1,4 +1,4 @@
-package io.swell.controller.applied;
+package io.swell.controller.deploy.applied;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

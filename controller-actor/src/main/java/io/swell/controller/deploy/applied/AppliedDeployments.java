@@ -1,7 +1,7 @@
-package io.swell.controller.applied;
+package io.swell.controller.deploy.applied;
 
-import io.swell.controller.applied.AppliedDeployment.Canary;
-import io.swell.controller.applied.ChangeJudge.Verdict;
+import io.swell.controller.deploy.applied.AppliedDeployment.Canary;
+import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;

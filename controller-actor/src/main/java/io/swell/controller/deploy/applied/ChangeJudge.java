@@ -1,4 +1,4 @@
-package io.swell.controller.applied;
+package io.swell.controller.deploy.applied;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.fleet.DeployedSpecs;

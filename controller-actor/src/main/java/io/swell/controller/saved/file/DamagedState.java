@@ -1,4 +1,4 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 import java.io.IOException;
 import java.io.Serial;

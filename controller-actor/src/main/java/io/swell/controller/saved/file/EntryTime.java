@@ -1,4 +1,4 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 /**
  * Times of saved entries. Of two entries with the same name, the one with the higher time counts, also if two groups of

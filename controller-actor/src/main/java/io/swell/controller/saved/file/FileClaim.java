@@ -1,4 +1,4 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 /**
  * A text that controllers save, and its time: of two texts with the same name, the one with the higher time counts.

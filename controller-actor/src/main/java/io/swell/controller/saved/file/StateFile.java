@@ -1,6 +1,6 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
-import io.swell.controller.state.SavedEntry.Kind;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

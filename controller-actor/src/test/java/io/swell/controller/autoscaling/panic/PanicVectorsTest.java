@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.swell.controller.scaling.PeerVectors;
+import io.swell.controller.decision.PeerVectors;
 import java.util.Iterator;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

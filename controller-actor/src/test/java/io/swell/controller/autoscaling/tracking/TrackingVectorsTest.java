@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Select;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Step;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Unit;
-import io.swell.controller.scaling.PeerVectors;
+import io.swell.controller.decision.PeerVectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

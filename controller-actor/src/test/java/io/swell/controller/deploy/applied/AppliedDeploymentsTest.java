@@ -1,8 +1,8 @@
-package io.swell.controller.applied;
+package io.swell.controller.deploy.applied;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.applied.ChangeJudge.Verdict;
+import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.DeploymentText.Difference;

@@ -1,9 +1,9 @@
-package io.swell.controller.applied;
+package io.swell.controller.deploy.applied;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.swell.controller.applied.CanaryVerdict.State;
+import io.swell.controller.deploy.applied.CanaryVerdict.State;
 import io.swell.shared.protocol.ControllerCommand.Calls;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

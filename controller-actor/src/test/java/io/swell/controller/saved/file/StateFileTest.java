@@ -1,10 +1,10 @@
-package io.swell.controller.state;
+package io.swell.controller.saved.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.swell.controller.state.SavedEntry.Kind;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
