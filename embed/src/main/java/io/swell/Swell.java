@@ -13,7 +13,6 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.remoting.LateTermination;
-import io.swell.node.remoting.PortGuard;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.replica.running.HandlerFactories;
@@ -66,7 +65,6 @@ public final class Swell implements Extension {
         system.registerExtension(ClusterFormation.getInstance());
         this.parts = ProcessParts.start(
                 system, settings, system.registerExtension(Handlers.ID).factories());
-        PortGuard.install(system);
         LateTermination.warn(system.settings().config());
     }
 

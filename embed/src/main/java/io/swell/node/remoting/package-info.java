@@ -1,4 +1,4 @@
-/** Protects the port for messages between nodes. */
+/** Checks the settings of Akka's remoting. */
 @NullMarked
 package io.swell.node.remoting;
 
