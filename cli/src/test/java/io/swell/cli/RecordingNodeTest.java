@@ -7,31 +7,22 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
-import io.swell.cli.simulate.Simulate;
-import io.swell.cli.simulate.SimulateOptions;
-import io.swell.cli.text.Progress;
+import io.swell.cli.command.CommandRun;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
-import io.swell.simulator.trace.TraceOptions;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,30 +76,11 @@ class RecordingNodeTest {
     }
 
     private String simulate(Path... files) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = Simulate.run(
-                new SimulateOptions(
-                        Files.writeString(folder.resolve("d.conf"), "slow { autoscaling { max-replicas = 3 } }"),
-                        List.of(files),
-                        new TraceOptions(new DeploymentId("slow"), Optional.empty(), Map.of()),
-                        Duration.ofSeconds(1),
-                        Optional.of(Duration.ofMillis(500)),
-                        OptionalInt.of(1),
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        1,
-                        false,
-                        false,
-                        Optional.empty(),
-                        Optional.empty()),
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                Progress.NOBODY);
-        assertThat(code).isZero();
-        assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
-        return out.toString(StandardCharsets.UTF_8);
+        Path config = Files.writeString(folder.resolve("d.conf"), "slow { autoscaling { max-replicas = 3 } }");
+        Object[] paths = Stream.concat(Stream.of("--config", config, "--trace"), Stream.of(files))
+                .toArray();
+        return CommandRun.of("simulate --cold-start 1s --slo 500ms --warm-replicas 1", paths)
+                .output();
     }
 
     @Test

@@ -1,12 +1,16 @@
 package io.swell.cli.command;
 
-import io.swell.cli.operate.ApplyOptions;
-import io.swell.cli.operate.ApplyOptions.Canary;
-import io.swell.cli.operate.OperateOptions;
-import io.swell.cli.operate.OperatorRequest;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.cli.operate.Apply;
+import io.swell.cli.operate.Apply.Canary;
+import io.swell.cli.operate.NodeConnection;
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.simulate.Replay;
 import io.swell.shared.config.ConfigurationFile;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.simulator.trace.ServiceLaw;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +37,6 @@ final class ApplyCommand implements Callable<Integer> {
 
     private static final String LAST_HOUR = "last-hour";
 
-    private final CommandParts parts;
     private final CommandStreams streams;
 
     @Parameters(paramLabel = "FILE", description = "File of deployments, or configuration of a node.")
@@ -96,13 +99,12 @@ final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    ApplyCommand(CommandParts parts, CommandStreams streams) {
-        this.parts = parts;
+    ApplyCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws NotDone {
         Flags flags = new Flags();
         Duration limit = flags.duration("--timeout", timeout);
         List<Path> load = replay.stream()
@@ -124,29 +126,35 @@ final class ApplyCommand implements Callable<Integer> {
                 .map(share -> new Canary(
                         flags.share("--canary", share, 0.5),
                         flags.duration("--for", Objects.requireNonNullElse(canaryTime, "5m"))));
-        OperateOptions choice = node.options(flags, OperatorRequest.ShowAll::new);
-        return parts.apply()
-                .applyAsInt(new ApplyOptions(
-                        file,
-                        parts.deployments().apply(file),
-                        choice.url(),
-                        choice.config(),
-                        choice.tokenFile(),
-                        reason,
-                        choice.json(),
-                        dryRun,
-                        prune,
-                        load.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(new Replay(
-                                        load,
-                                        law,
-                                        named,
-                                        start,
-                                        ConfigurationFile.read(file).settings(),
-                                        streams.err()::println)),
-                        replay.contains(LAST_HOUR),
-                        tried,
-                        wait ? Optional.of(limit) : Optional.empty()));
+        NodeConnection connection = node.connect(flags);
+        List<DeploymentConfig> deployments = CheckedFiles.deployments(file, streams.err());
+        ConfigurationFile read = ConfigurationFile.read(file);
+        Optional<Replay> recorded = load.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Replay(load, law, named, start, read.settings(), streams.err()::println));
+        return apply(
+                new Apply.Request(deployments, read.reportInterval(), prune, tried, reason),
+                connection,
+                recorded,
+                limit);
+    }
+
+    private int apply(Apply.Request request, NodeConnection connection, Optional<Replay> recorded, Duration limit)
+            throws NotDone {
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
+        PrintStream text = node.json() ? discarded : streams.out();
+        PrintStream answers = node.json() ? streams.out() : discarded;
+        Apply apply = new Apply(request, connection, text);
+        try {
+            apply.preview(recorded, replay.contains(LAST_HOUR), dryRun ? answers : discarded);
+            if (dryRun) {
+                text.println("nothing was changed (--dry-run)");
+                return ExitCode.OK;
+            }
+            apply.change(answers);
+            return !wait || apply.await(limit) ? ExitCode.OK : ExitCode.FAILURE;
+        } catch (JsonProcessingException e) {
+            throw connection.unreadableAnswer();
+        }
     }
 }

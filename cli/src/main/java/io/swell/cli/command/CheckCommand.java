@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "check", description = "Check a configuration file and show the resulting deployments.")
 final class CheckCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
     private final CommandStreams streams;
 
     @Parameters(paramLabel = "FILE", description = "File of deployments, or configuration of a node.")
@@ -28,14 +27,13 @@ final class CheckCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    CheckCommand(CommandParts parts, CommandStreams streams) {
-        this.parts = parts;
+    CheckCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
     @Override
     public Integer call() {
-        table(parts.deployments().apply(file)).lines().forEach(streams.out()::println);
+        table(CheckedFiles.deployments(file, streams.err())).lines().forEach(streams.out()::println);
         return ExitCode.OK;
     }
 

@@ -1,9 +1,15 @@
 package io.swell.cli.command;
 
 import io.swell.cli.decide.DecisionLines;
+import io.swell.cli.decide.DecisionLines.Answer;
+import io.swell.controller.decision.Decision;
+import io.swell.controller.decision.DecisionDryRun;
+import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.input.BadInput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,7 +31,6 @@ import picocli.CommandLine.Option;
         })
 final class DecideCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
     private final CommandStreams streams;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "File of deployments.")
@@ -38,16 +43,22 @@ final class DecideCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    DecideCommand(CommandParts parts, CommandStreams streams) {
-        this.parts = parts;
+    DecideCommand(CommandStreams streams) {
         this.streams = streams;
     }
 
     @Override
     public Integer call() throws IOException {
-        DeploymentConfig chosen =
-                DeploymentChoice.of(config, parts.deployments().apply(config), deployment);
-        new DecisionLines(parts.dryRun().apply(chosen), streams.out()).answerAll(streams.in());
+        DeploymentConfig chosen = CheckedFiles.choose(config, deployment, streams.err());
+        CheckedFiles.policyProblem(chosen.autoscaling().policy()).ifPresent(problem -> {
+            throw new BadInput(List.of(CheckedFiles.keyOf(chosen) + "autoscaling." + problem));
+        });
+        DecisionDryRun dryRun = new DecisionDryRun(chosen);
+        new DecisionLines(step -> answer(dryRun.decide(step)), streams.out()).answerAll(streams.in());
         return ExitCode.OK;
+    }
+
+    private static Answer answer(Decision decision) {
+        return new Answer(decision.desired(), decision.target(), DecisionText.of(decision));
     }
 }

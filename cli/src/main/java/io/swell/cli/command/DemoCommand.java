@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.demo.Demo;
 import io.swell.cli.demo.DemoOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class DemoCommand implements Callable<Integer> {
     private static final int MOST_HANDLES = 10_000;
     private static final double FASTEST = 100_000;
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Option(names = "--seconds", paramLabel = "N", description = "How long there is load (default: 60).")
     private String seconds = "60";
@@ -54,16 +55,16 @@ final class DemoCommand implements Callable<Integer> {
                     + "of its own: FILE.1, FILE.2, FILE.3.")
     private @Nullable Path record;
 
-    DemoCommand(CommandParts parts) {
-        this.parts = parts;
+    DemoCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
     public Integer call() {
-        return parts.demo().applyAsInt(options());
+        return Demo.run(options(), streams.out(), System.getenv());
     }
 
-    private DemoOptions options() {
+    DemoOptions options() {
         Flags flags = new Flags();
         DemoOptions options = new DemoOptions(
                 flags.wholeNumber("--seconds", seconds, 1, DAY),

@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "explain", description = "Explain why a deployment has its number of replicas.", sortOptions = false)
 final class ExplainCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Parameters(paramLabel = "NAME", description = "The deployment.")
     private String name = "";
@@ -18,12 +19,12 @@ final class ExplainCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    ExplainCommand(CommandParts parts) {
-        this.parts = parts;
+    ExplainCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
-    public Integer call() {
-        return parts.operate().applyAsInt(node.about(name, new Flags(), OperatorRequest.Explain::new));
+    public Integer call() throws NotDone {
+        return node.askAbout(streams, name, new Flags(), OperatorRequest.Explain::new);
     }
 }

@@ -1,8 +1,17 @@
 package io.swell.cli.command;
 
-import io.swell.cli.operate.OperateOptions;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.swell.cli.operate.NodeConnection;
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
+import io.swell.cli.operate.OwnToken;
+import io.swell.node.NodeMain;
+import io.swell.shared.config.ConfigurationFile;
+import io.swell.shared.config.ManagementSettings;
+import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -36,14 +45,17 @@ final class NodeChoice {
     @Option(names = "--json", description = "Print the answer of the node, as JSON.")
     private boolean json;
 
+    boolean json() {
+        return json;
+    }
+
     /**
-     * Reads the options.
+     * The connection to the chosen node.
      *
      * @param flags of the command, all read
-     * @param request created if there is no problem
-     * @throws io.swell.shared.input.BadInput with everything that is wrong
+     * @throws BadInput with everything that is wrong
      */
-    OperateOptions options(Flags flags, Supplier<OperatorRequest> request) {
+    NodeConnection connect(Flags flags) {
         Optional<URI> address = Optional.ofNullable(url).flatMap(NodeChoice::address);
         flags.require(
                 url == null || address.isPresent(),
@@ -53,13 +65,32 @@ final class NodeChoice {
         Optional<Path> file = flags.input("--config", config);
         Optional<Path> token = flags.input("--token-file", tokenFile);
         flags.check();
-        return new OperateOptions(request.get(), address, file, token, json);
+        return new NodeConnection(address.orElseGet(() -> configuredUrl(file)), OwnToken.of(token, System.getenv()));
     }
 
-    /** Reads the options for a request about one deployment. */
-    OperateOptions about(String deployment, Flags flags, Function<DeploymentId, OperatorRequest> request) {
-        flags.deployment(deployment);
-        return options(flags, () -> request.apply(new DeploymentId(deployment)));
+    /** Sends a request, which is created only if all flags are right, and prints the answer. Returns the exit code. */
+    int ask(CommandStreams streams, Flags flags, Supplier<OperatorRequest> request) throws NotDone {
+        connect(flags).show(request.get(), json, streams.out(), streams.err());
+        return ExitCode.OK;
+    }
+
+    /** The same for a request about one deployment. */
+    int askAbout(CommandStreams streams, String name, Flags flags, Function<DeploymentId, OperatorRequest> request)
+            throws NotDone {
+        flags.deployment(name);
+        return ask(streams, flags, () -> request.apply(new DeploymentId(name)));
+    }
+
+    /** URL of a node with this configuration, from its own machine. */
+    private static URI configuredUrl(Optional<Path> file) {
+        Config written =
+                CheckedFiles.orDefault(file).map(ConfigurationFile::config).orElse(ConfigFactory.empty());
+        ManagementSettings management =
+                SwellSettings.fromConfig(NodeMain.withDefaults(written)).management();
+        if (management.port() == 0) {
+            throw BadInput.of("--url", "must be given where swell.management.port is 0", null);
+        }
+        return management.url();
     }
 
     private static Optional<URI> address(String text) {

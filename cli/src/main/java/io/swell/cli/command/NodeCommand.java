@@ -1,10 +1,15 @@
 package io.swell.cli.command;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.swell.node.NodeMain;
+import io.swell.shared.config.ConfigurationFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,7 +23,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 final class NodeCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration, HOCON (default: application.conf).")
     private @Nullable Path config;
@@ -46,30 +51,50 @@ final class NodeCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    NodeCommand(CommandParts parts) {
-        this.parts = parts;
+    NodeCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
+    /** Runs until the actor system has ended. After SIGTERM the JVM ends with it. */
     @Override
     public Integer call() {
-        return parts.node().applyAsInt(options());
+        NodeMain.start(configuration())
+                .getWhenTerminated()
+                .toCompletableFuture()
+                .join();
+        return ExitCode.OK;
     }
 
-    private NodeOptions options() {
+    /** Flags override the file, which overrides the defaults. */
+    Config configuration() {
+        Map<String, Object> given = new HashMap<>();
         Flags flags = new Flags();
         Optional<Path> file = flags.input("--config", config);
         if (host != null) {
             flags.require(!host.isBlank(), "--host", "must not be blank", host);
+            given.put("akka.remote.artery.canonical.hostname", host);
         }
-        OptionalInt number =
-                port == null ? OptionalInt.empty() : OptionalInt.of(flags.wholeNumber("--port", port, 0, 65_535));
+        if (port != null) {
+            given.put("akka.remote.artery.canonical.port", flags.wholeNumber("--port", port, 0, 65_535));
+        }
         roles.forEach(role -> flags.require(
                 role.matches("[a-z0-9][a-z0-9-]*"), "--role", "must be lower-case letters, digits or hyphens", role));
         seedNodes.forEach(seed -> flags.require(isAddress(seed), "--seed-node", "must be host:port", seed));
-        Optional<Path> recording = flags.writable("--record", record);
+        flags.writable("--record", record).ifPresent(path -> given.put("swell.recorder.file", path.toString()));
         flags.check();
-        return new NodeOptions(
-                file, Optional.ofNullable(host), number, List.copyOf(roles), List.copyOf(seedNodes), recording);
+        if (!roles.isEmpty()) {
+            given.put("akka.cluster.roles", roles);
+        }
+        if (!seedNodes.isEmpty()) {
+            String system = "akka://" + NodeMain.SYSTEM_NAME + "@";
+            given.put(
+                    "akka.cluster.seed-nodes",
+                    seedNodes.stream().map(system::concat).toList());
+        }
+        Optional<ConfigurationFile> read = CheckedFiles.orDefault(file);
+        read.ifPresent(it -> it.notes().forEach(note -> streams.err().println("note: " + note)));
+        Config written = read.map(ConfigurationFile::config).orElse(ConfigFactory.empty());
+        return NodeMain.withDefaults(ConfigFactory.parseMap(given).withFallback(written));
     }
 
     private static boolean isAddress(String text) {

@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class PauseCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Parameters(paramLabel = "NAME", description = "The deployment.")
     private String name = "";
@@ -31,17 +32,16 @@ final class PauseCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    PauseCommand(CommandParts parts) {
-        this.parts = parts;
+    PauseCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws NotDone {
         Flags flags = new Flags();
         Optional<String> duration = howLong.read(flags);
         Optional<String> reason = why.read(flags);
-        return parts.operate()
-                .applyAsInt(
-                        node.about(name, flags, deployment -> new OperatorRequest.Pause(deployment, duration, reason)));
+        return node.askAbout(
+                streams, name, flags, deployment -> new OperatorRequest.Pause(deployment, duration, reason));
     }
 }

@@ -1,6 +1,6 @@
 package io.swell.cli.command;
 
-import io.swell.shared.input.BadInput;
+import io.swell.cli.operate.NotDone;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,8 +31,7 @@ public final class RootCommand implements Runnable {
     private RootCommand() {}
 
     public static void main(String[] arguments) {
-        CommandStreams streams = CommandStreams.ofProcess();
-        System.exit(run(Wiring.parts(streams), streams, arguments));
+        System.exit(run(CommandStreams.ofProcess(), arguments));
     }
 
     /**
@@ -40,19 +39,19 @@ public final class RootCommand implements Runnable {
      *
      * @return its exit code
      */
-    public static int run(CommandParts parts, CommandStreams streams, String... arguments) {
+    public static int run(CommandStreams streams, String... arguments) {
         CommandLine line = new CommandLine(new RootCommand())
-                .addSubcommand(new DemoCommand(parts))
-                .addSubcommand(new NodeCommand(parts))
-                .addSubcommand(new ApplyCommand(parts, streams))
-                .addSubcommand(new StatusCommand(parts))
-                .addSubcommand(new ExplainCommand(parts))
-                .addSubcommand(new ScaleCommand(parts))
-                .addSubcommand(new PauseCommand(parts))
-                .addSubcommand(new ResumeCommand(parts))
-                .addSubcommand(new CheckCommand(parts, streams))
-                .addSubcommand(new DecideCommand(parts, streams))
-                .addSubcommand(new SimulateCommand(parts))
+                .addSubcommand(new DemoCommand(streams))
+                .addSubcommand(new NodeCommand(streams))
+                .addSubcommand(new ApplyCommand(streams))
+                .addSubcommand(new StatusCommand(streams))
+                .addSubcommand(new ExplainCommand(streams))
+                .addSubcommand(new ScaleCommand(streams))
+                .addSubcommand(new PauseCommand(streams))
+                .addSubcommand(new ResumeCommand(streams))
+                .addSubcommand(new CheckCommand(streams))
+                .addSubcommand(new DecideCommand(streams))
+                .addSubcommand(new SimulateCommand(streams))
                 .addSubcommand(new PrepareCommand());
         Thread current = Thread.currentThread();
         ClassLoader before = current.getContextClassLoader();
@@ -88,11 +87,16 @@ public final class RootCommand implements Runnable {
     }
 
     private static int onFailure(Exception failure, CommandLine command) {
-        if (failure instanceof BadInput bad) {
-            bad.problems().forEach(command.getErr()::println);
+        List<String> problems = CheckedFiles.problems(failure);
+        if (!problems.isEmpty()) {
+            problems.forEach(command.getErr()::println);
             return ExitCode.BAD_INPUT;
         }
-        failure.printStackTrace(command.getErr());
+        if (failure instanceof NotDone) {
+            command.getErr().println("swell: " + failure.getMessage());
+        } else {
+            failure.printStackTrace(command.getErr());
+        }
         return ExitCode.FAILURE;
     }
 

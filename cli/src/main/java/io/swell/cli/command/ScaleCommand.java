@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
 import io.swell.shared.protocol.OrderLimits;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class ScaleCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name = "";
@@ -35,18 +36,17 @@ final class ScaleCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    ScaleCommand(CommandParts parts) {
-        this.parts = parts;
+    ScaleCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws NotDone {
         Flags flags = new Flags();
         int number = flags.wholeNumber("REPLICAS", replicas, 0, OrderLimits.MOST_REPLICAS);
         Optional<String> duration = howLong.read(flags);
         Optional<String> reason = why.read(flags);
-        return parts.operate()
-                .applyAsInt(node.about(
-                        name, flags, deployment -> new OperatorRequest.Scale(deployment, number, duration, reason)));
+        return node.askAbout(
+                streams, name, flags, deployment -> new OperatorRequest.Scale(deployment, number, duration, reason));
     }
 }

@@ -1,19 +1,36 @@
 package io.swell.cli.command;
 
-import io.swell.cli.simulate.SimulateOptions;
+import io.swell.cli.simulate.Contenders;
+import io.swell.cli.simulate.Play;
+import io.swell.cli.simulate.page.Page;
+import io.swell.cli.simulate.report.OutcomeJson;
+import io.swell.cli.simulate.report.OutcomeTable;
+import io.swell.cli.simulate.report.Report;
+import io.swell.cli.text.Progress;
+import io.swell.cli.text.ProgressBar;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
 import io.swell.simulator.Contender;
+import io.swell.simulator.Trace;
 import io.swell.simulator.peers.Baseline;
+import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
+import io.swell.simulator.trace.TraceFiles;
 import io.swell.simulator.trace.TraceOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,7 +38,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Reads the options of a simulation. Numbers are parsed here and not by picocli, so that all problems are reported
+ * Plays one trace with every contender. Numbers are parsed here and not by picocli, so that all problems are reported
  * together.
  */
 @Command(
@@ -42,7 +59,10 @@ final class SimulateCommand implements Callable<Integer> {
     private static final String KEY = "[a-z0-9-]+(\\.[a-z0-9-]+)*";
     private static final int MOST_REPLICAS = 1_000_000;
 
-    private final CommandParts parts;
+    /** Times before this one are seconds since the start of a trace. */
+    private static final Instant FIRST_DATE = Instant.parse("1971-01-01T00:00:00Z");
+
+    private final CommandStreams streams;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "File of deployments.")
     private Path config = Path.of("");
@@ -128,16 +148,12 @@ final class SimulateCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    SimulateCommand(CommandParts parts) {
-        this.parts = parts;
+    SimulateCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
     public Integer call() {
-        return parts.simulate().applyAsInt(options());
-    }
-
-    private SimulateOptions options() {
         Flags flags = new Flags();
         traces.forEach(trace -> flags.input("--trace", trace));
         Optional<ServiceLaw> law =
@@ -153,25 +169,53 @@ final class SimulateCommand implements Callable<Integer> {
         Map<String, String> values = settings(flags);
         Map<String, String> named = flags.columns(columns);
         int number = flags.wholeNumber("--seed", seed, Integer.MIN_VALUE, Integer.MAX_VALUE);
-        Optional<Path> output = flags.writable("--json", json);
-        Optional<Path> page = flags.writable("--html", html);
+        flags.writable("--json", json);
+        flags.writable("--html", html);
         flags.different(namedFiles());
         flags.check();
-        return new SimulateOptions(
-                config,
-                List.copyOf(traces),
-                new TraceOptions(chosen(), law, named),
-                cold,
-                patience,
-                warm,
-                policies,
-                others,
-                values,
-                number,
-                bound,
-                sweep,
-                output,
-                page);
+
+        DeploymentId chosen =
+                CheckedFiles.choose(config, deployment, streams.err()).id();
+        SplittableRandom random = new SplittableRandom(number);
+        Contenders contenders = new Contenders(config, chosen, values, patience, random.nextDouble());
+        Play.Extras extras = new Play.Extras(bound, sweep, html != null);
+        List<Contender> all = contenders.all(policies, others, extras);
+        Play play;
+        Report report;
+        try (Progress progress = ProgressBar.open(streams.err(), System.getenv())) {
+            progress.begin(1 + Play.steps(extras, all));
+            progress.step("trace");
+            LoadedTrace trace = read(new TraceOptions(chosen, law, named), random.split());
+            noteSchedule(contenders.deployment(), trace.trace());
+            play = new Play(extras, trace, contenders.conditions(trace.trace(), cold, warm), all, progress);
+            report = play.report(traces, number);
+        }
+        OutcomeTable.lines(report).forEach(streams.out()::println);
+        if (json != null) {
+            OutcomeJson.write(json, report);
+        }
+        if (html != null) {
+            Page.write(html, report, play.load(), play.timelines());
+        }
+        return ExitCode.OK;
+    }
+
+    private LoadedTrace read(TraceOptions options, SplittableRandom random) {
+        LoadedTrace trace = TraceFiles.read(traces, options, random, streams.err()::println);
+        if (trace.hasService() && service != null) {
+            throw BadInput.of("--service", "must not be given for a trace that has its own service times", "given");
+        }
+        return trace;
+    }
+
+    private void noteSchedule(DeploymentConfig deployment, Trace trace) {
+        Instant start = Instant.ofEpochMilli(trace.startMillis());
+        if (!deployment.autoscaling().overlays().schedule().isEmpty() && start.isBefore(FIRST_DATE)) {
+            streams.err()
+                    .println("note: the trace has no dates, so the schedule is played as if it began at " + start
+                            + ", a "
+                            + start.atZone(ZoneOffset.UTC).getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ROOT));
+        }
     }
 
     /** Checks that no file is both read and written, or written twice. */
@@ -188,11 +232,6 @@ final class SimulateCommand implements Callable<Integer> {
             files.put("--html", html);
         }
         return files;
-    }
-
-    private DeploymentId chosen() {
-        return DeploymentChoice.of(config, parts.deployments().apply(config), deployment)
-                .id();
     }
 
     private Map<String, String> settings(Flags flags) {

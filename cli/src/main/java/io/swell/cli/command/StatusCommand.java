@@ -1,6 +1,6 @@
 package io.swell.cli.command;
 
-import io.swell.cli.operate.OperateOptions;
+import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class StatusCommand implements Callable<Integer> {
 
-    private final CommandParts parts;
+    private final CommandStreams streams;
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "One deployment only.")
     private @Nullable String name;
@@ -23,17 +23,15 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    StatusCommand(CommandParts parts) {
-        this.parts = parts;
+    StatusCommand(CommandStreams streams) {
+        this.streams = streams;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws NotDone {
         Flags flags = new Flags();
-        @Nullable String wanted = name;
-        OperateOptions options = wanted == null
-                ? node.options(flags, OperatorRequest.ShowAll::new)
-                : node.about(wanted, flags, OperatorRequest.Show::new);
-        return parts.operate().applyAsInt(options);
+        return name == null
+                ? node.ask(streams, flags, OperatorRequest.ShowAll::new)
+                : node.askAbout(streams, name, flags, OperatorRequest.Show::new);
     }
 }

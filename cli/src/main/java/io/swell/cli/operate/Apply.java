@@ -1,6 +1,7 @@
 package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.cli.simulate.Replay;
 import io.swell.node.management.view.ChangeView;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
@@ -10,9 +11,7 @@ import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.ChangeAnswer.Storage;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,19 +33,17 @@ import java.util.concurrent.locks.LockSupport;
 public final class Apply {
 
     private static final String DRY_RUN = "?dry-run=true";
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Between two lines of progress: a canary's counts change all the time. */
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final ApplyOptions options;
+    private final Request request;
     private final NodeConnection node;
     /** Text for people; discarded with {@code --json}. */
     private final PrintStream out;
 
-    private final PrintStream answers;
+    private final List<Step> steps = new ArrayList<>();
     private final Set<String> tried = new HashSet<>();
     /** By deployment of the file, the version that has its configuration. */
     private final Map<String, Long> versions = new TreeMap<>();
@@ -56,82 +53,63 @@ public final class Apply {
 
     private int unplayed;
 
-    private Apply(ApplyOptions options, NodeConnection node, PrintStream out, PrintStream answers) {
-        this.options = options;
+    /**
+     * What is to be applied.
+     *
+     * @param reportInterval new interval of load reports; empty to keep the present one
+     * @param prune whether deployments that are not among these are removed
+     * @param canary empty to replace all replicas at once
+     * @param reason for the audit log
+     */
+    public record Request(
+            List<DeploymentConfig> deployments,
+            Optional<Duration> reportInterval,
+            boolean prune,
+            Optional<Canary> canary,
+            Optional<String> reason) {}
+
+    /** The share of the calls that new replicas get first, and for how long. */
+    public record Canary(double share, Duration time) {}
+
+    public Apply(Request request, NodeConnection node, PrintStream out) {
+        this.request = request;
         this.node = node;
         this.out = out;
-        this.answers = answers;
     }
 
     /**
-     * Applies a file.
+     * Prints all differences and changes nothing.
      *
-     * @param reportInterval new interval of load reports; empty to keep the present one
-     * @param token identifies the sender; empty for nodes without a token file
-     * @return the exit code: 0 for success; 1 if a node refused or could not be reached, or if deployments were not
-     *     ready in time
+     * @param load to play with the present and the proposed configurations
+     * @param lastHour whether the node plays the last hour that way
+     * @param answers receives the answers of the node, as JSON
      */
-    public static int run(
-            ApplyOptions options,
-            Optional<Duration> reportInterval,
-            URI url,
-            Optional<String> token,
-            PrintStream out,
-            PrintStream err) {
-        PrintStream text = options.json() ? new PrintStream(OutputStream.nullOutputStream()) : out;
-        Apply apply = new Apply(options, new NodeConnection(url, token), text, out);
-        try {
-            List<Step> steps = apply.judge();
-            requireStorage(steps);
-            if (reportInterval.isPresent()) {
-                apply.reportEvery(reportInterval.get(), DRY_RUN);
-            }
-            if (options.dryRun()) {
-                text.println("nothing was changed (--dry-run)");
-                return DONE;
-            }
-            apply.requireReplay();
-            apply.change(steps);
-            if (reportInterval.isPresent()) {
-                apply.reportEvery(reportInterval.get(), "");
-            }
-            return options.patience().isEmpty()
-                            || apply.await(options.patience().get())
-                    ? DONE
-                    : FAILED;
-        } catch (JsonProcessingException e) {
-            err.println("swell: " + url + " did not answer as a node of Swell does");
-        } catch (NotDone e) {
-            err.println("swell: " + e.getMessage());
-        }
-        return FAILED;
-    }
-
-    private List<Step> judge() throws NotDone, JsonProcessingException {
-        List<Step> steps = new ArrayList<>();
-        for (DeploymentConfig deployment : options.deployments()) {
-            Step step = judge(deployment.id().name(), "PUT", DeploymentText.of(deployment));
+    public void preview(Optional<Replay> load, boolean lastHour, PrintStream answers)
+            throws NotDone, JsonProcessingException {
+        for (DeploymentConfig deployment : request.deployments()) {
+            Step step = judge(deployment.id().name(), "PUT", DeploymentText.of(deployment), answers);
             steps.add(step);
             versions.put(step.deployment(), step.judged().version());
             if (step.judged().outcome().equals(ChangeView.CHANGED)) {
-                replay(step.judged(), deployment);
+                replay(step.judged(), deployment, load, lastHour);
             }
         }
         for (DeploymentView present : present()) {
-            if (options.deployments().stream()
+            if (request.deployments().stream()
                     .noneMatch(each -> each.id().name().equals(present.name()))) {
-                if (options.prune()) {
-                    steps.add(judge(present.name(), "DELETE", ""));
+                if (request.prune()) {
+                    steps.add(judge(present.name(), "DELETE", "", answers));
                 } else {
                     out.println(present.name() + ": not in this file, stays as it is (--prune removes it)");
                 }
             }
         }
-        return steps;
+        requireStorage();
+        reportEvery(DRY_RUN);
     }
 
     /** Each change fits alone, as its dry run found; those of a file must fit together. */
-    private static void requireStorage(List<Step> steps) throws NotDone {
+    private void requireStorage() throws NotDone {
         Map<Integer, Integer> added = new HashMap<>();
         for (Step step : steps) {
             Storage storage = step.judged().storage();
@@ -147,7 +125,11 @@ public final class Apply {
     }
 
     /** Changes the interval of load reports, and prints it if it differs. */
-    private void reportEvery(Duration interval, String query) throws NotDone, JsonProcessingException {
+    private void reportEvery(String query) throws NotDone, JsonProcessingException {
+        if (request.reportInterval().isEmpty()) {
+            return;
+        }
+        Duration interval = request.reportInterval().get();
         String body = Answers.write(Map.of("interval", DurationText.of(interval)));
         IntervalView answer = Answers.read(node.send("PUT", "/report-interval" + query, body), IntervalView.class);
         if (!answer.before().equals(answer.interval())) {
@@ -157,14 +139,15 @@ public final class Apply {
     }
 
     /** Shows what the change would have cost. A deployment without recorded load does not keep the others from it. */
-    private void replay(ChangeView change, DeploymentConfig proposed) throws JsonProcessingException {
+    private void replay(ChangeView change, DeploymentConfig proposed, Optional<Replay> load, boolean lastHour)
+            throws JsonProcessingException {
         try {
-            if (options.replay().isPresent()) {
+            if (load.isPresent()) {
                 DeploymentConfig present = DeploymentText.read(proposed.id(), change.present());
-                options.replay().get().compare(present, proposed).forEach(out::println);
+                load.get().compare(present, proposed).forEach(out::println);
                 replayed++;
             }
-            if (options.lastHour()) {
+            if (lastHour) {
                 Map<String, String> changes = ReplayText.changes(change);
                 String answer = changes.isEmpty()
                         ? ""
@@ -178,19 +161,18 @@ public final class Apply {
         }
     }
 
-    private void requireReplay() throws NotDone {
-        if (unplayed > 0 && replayed == 0) {
-            throw new NotDone("nothing was changed, since no change could be replayed; apply without --replay");
-        }
-    }
-
-    private Step judge(String deployment, String method, String body) throws NotDone, JsonProcessingException {
-        ChangeView judged = send(deployment, method, DRY_RUN + (body.isEmpty() ? "" : canary()), body);
+    private Step judge(String deployment, String method, String body, PrintStream answers)
+            throws NotDone, JsonProcessingException {
+        ChangeView judged = send(deployment, method, DRY_RUN + (body.isEmpty() ? "" : canary()), body, answers);
         ApplyText.of(judged).forEach(out::println);
         return new Step(deployment, method, body, judged);
     }
 
-    private void change(List<Step> steps) throws NotDone, JsonProcessingException {
+    /** Makes the changes that {@link #preview} has shown. */
+    public void change(PrintStream answers) throws NotDone, JsonProcessingException {
+        if (unplayed > 0 && replayed == 0) {
+            throw new NotDone("nothing was changed, since no change could be replayed; apply without --replay");
+        }
         MadeSteps done = new MadeSteps(node);
         for (Step step : steps) {
             if (!step.isChange()) {
@@ -201,7 +183,8 @@ public final class Apply {
                         step.deployment(),
                         step.method(),
                         "?version=" + step.judged().version() + canary(step) + reason(),
-                        step.body());
+                        step.body(),
+                        answers);
                 versions.computeIfPresent(step.deployment(), (name, judged) -> made.version());
                 done.add(step, made.version());
             } catch (NotDone e) {
@@ -210,16 +193,17 @@ public final class Apply {
             }
         }
         out.println(done.isEmpty() ? "nothing to change" : "applied: " + done);
+        reportEvery("");
     }
 
     private String reason() {
-        return options.reason()
+        return request.reason()
                 .map(text -> "&reason=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
                 .orElse("");
     }
 
     private String canary(Step step) {
-        if (options.canary().isEmpty() || !step.judged().replacesReplicas()) {
+        if (request.canary().isEmpty() || !step.judged().replacesReplicas()) {
             return "";
         }
         tried.add(step.deployment());
@@ -227,17 +211,15 @@ public final class Apply {
     }
 
     private String canary() {
-        return options.canary()
+        return request.canary()
                 .map(canary -> "&canary=" + canary.share() + "&for=" + DurationText.of(canary.time()))
                 .orElse("");
     }
 
-    private ChangeView send(String deployment, String method, String query, String body)
+    private ChangeView send(String deployment, String method, String query, String body, PrintStream answers)
             throws NotDone, JsonProcessingException {
         String answer = node.send(method, "/deployments/" + deployment + query, body);
-        if (options.json() && options.dryRun() == query.startsWith(DRY_RUN)) {
-            answers.println(answer.stripTrailing());
-        }
+        answers.println(answer.stripTrailing());
         return Answers.read(answer, ChangeView.class);
     }
 
@@ -249,10 +231,10 @@ public final class Apply {
     /**
      * Waits until all deployments run as applied, and prints their progress. False if one fails or the limit passes.
      */
-    private boolean await(Duration limit) throws JsonProcessingException {
+    public boolean await(Duration limit) throws JsonProcessingException {
         long endNanos = System.nanoTime() + limit.toNanos();
         if (!tried.isEmpty()) {
-            endNanos += options.canary().orElseThrow().time().toNanos();
+            endNanos += request.canary().orElseThrow().time().toNanos();
         }
         String told = "";
         long toldNanos = System.nanoTime() - PROGRESS_NANOS;

@@ -3,6 +3,7 @@ package io.swell.cli.operate;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.node.management.view.ErrorView;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,10 +14,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 
-/** Sends one request to a node and returns its answer. */
-final class NodeConnection {
+/** Sends requests to the HTTP endpoint of a node. */
+public final class NodeConnection {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Longer than a node needs to answer that there is no controller, with any configuration. */
@@ -32,21 +35,32 @@ final class NodeConnection {
             .build();
 
     /** @param token identifies the sender; empty for nodes without a token file */
-    NodeConnection(URI url, Optional<String> token) {
+    public NodeConnection(URI url, Optional<String> token) {
         this.url = url;
         this.token = token;
     }
 
-    /** Sends a request and returns the answer, as JSON. */
-    String ask(OperatorRequest request) throws NotDone {
-        return send(
-                request.order().isPresent() ? "POST" : "GET",
-                request.path(),
-                request.order().orElse(""));
+    /** Sends a request and prints the answer, as text or as the JSON that was received. */
+    public void show(OperatorRequest request, boolean json, PrintStream out, PrintStream err) throws NotDone {
+        Optional<String> order = request.order();
+        String answer = send(order.isPresent() ? "POST" : "GET", request.path(), order.orElse(""));
+        try {
+            List<String> text = request.text(answer, ZoneId.systemDefault());
+            (json ? List.of(answer.stripTrailing()) : text).forEach(out::println);
+            Answers.secondsOld(answer)
+                    .ifPresent(age -> err.println("swell: no controller answers; this status is " + age + " s old"));
+        } catch (JsonProcessingException e) {
+            throw unreadableAnswer();
+        }
+    }
+
+    /** The failure for an answer that is not the expected JSON. */
+    public NotDone unreadableAnswer() {
+        return new NotDone(url + " did not answer as a node of Swell does");
     }
 
     /**
-     * The same for any request.
+     * Sends a request and returns the answer, as JSON.
      *
      * @param path from the root, with parameters
      * @param body as JSON; empty for none

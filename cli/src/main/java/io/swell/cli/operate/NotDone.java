@@ -1,7 +1,7 @@
 package io.swell.cli.operate;
 
 /** A node refused or was not reached. */
-final class NotDone extends Exception {
+public final class NotDone extends Exception {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
  * Sends operators' requests to a node over HTTP, and formats the answers. No Akka. Read {@link
- * io.swell.cli.operate.Operate} first.
+ * io.swell.cli.operate.NodeConnection} first.
  */
 @NullMarked
 package io.swell.cli.operate;

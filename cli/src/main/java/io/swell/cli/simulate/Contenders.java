@@ -6,6 +6,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentFile;
 import io.swell.shared.config.ServiceLevelConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Contender;
@@ -15,15 +16,17 @@ import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
 import io.swell.simulator.peers.Baseline;
 import io.swell.simulator.swell.SwellPolicy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Creates the contenders: the deployment with Swell's policies, and the requested baselines. */
-final class Contenders {
+public final class Contenders {
 
     private static final String TARGET = "autoscaling.target-ongoing-requests";
 
@@ -33,7 +36,10 @@ final class Contenders {
     private static final String VIOLATIONS = "autoscaling.slo.violations";
     private static final List<Double> VIOLATION_RATES = List.of(0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1);
 
-    private final SimulateOptions options;
+    private final Path file;
+    private final DeploymentId id;
+    private final Map<String, String> values;
+    private final Duration slo;
     private final SwellSettings process;
     private final DeploymentConfig deployment;
     private final double phase;
@@ -41,32 +47,37 @@ final class Contenders {
     /**
      * Reads the file with the values of {@code --set}.
      *
+     * @param slo a request that waits longer is late; empty for the deployment's own
      * @param phase of load reports, as a share of their interval
      */
-    Contenders(SimulateOptions options, double phase) {
-        this.options = options;
+    public Contenders(Path file, DeploymentId id, Map<String, String> values, Optional<Duration> slo, double phase) {
+        this.file = file;
+        this.id = id;
+        this.values = values;
         this.process = read(Map.of());
         this.deployment = deployment(process);
+        this.slo = slo.or(deployment.autoscaling()::sloWait)
+                .orElseThrow(() -> BadInput.of("--slo", "must be given where autoscaling.slo.wait is not", null));
         this.phase = phase;
     }
 
     /** The simulated deployment. */
-    DeploymentConfig deployment() {
+    public DeploymentConfig deployment() {
         return deployment;
     }
 
     /** In order: policies, baselines, and the best fixed size if a bound is requested. */
-    List<Contender> all() {
+    public List<Contender> all(List<String> policies, List<Contender> baselines, Play.Extras extras) {
         List<Contender> contenders = new ArrayList<>();
-        for (String policy : policies()) {
-            contenders.add(new Policy(contender(policy, process), options.sweep() ? setPoints(policy) : List.of()));
+        for (String policy : policies(policies, baselines)) {
+            contenders.add(new Policy(contender(policy, process), extras.sweep() ? setPoints(policy) : List.of()));
         }
-        contenders.addAll(options.baselines());
+        contenders.addAll(baselines);
         Contender fixed = Baseline.bestFixedSize();
-        if (options.bound() && contenders.stream().noneMatch(each -> each.name().equals(fixed.name()))) {
+        if (extras.bound() && contenders.stream().noneMatch(each -> each.name().equals(fixed.name()))) {
             contenders.add(fixed);
         }
-        if (options.sweep()
+        if (extras.sweep()
                 && contenders.stream().allMatch(each -> each.setPoints().isEmpty())) {
             String names =
                     String.join(", ", contenders.stream().map(Contender::name).toList());
@@ -75,10 +86,10 @@ final class Contenders {
         return contenders;
     }
 
-    private List<String> policies() {
-        boolean isAsked = !options.policies().isEmpty();
-        List<String> policies = isAsked || !options.baselines().isEmpty()
-                ? options.policies()
+    private List<String> policies(List<String> asked, List<Contender> baselines) {
+        boolean isAsked = !asked.isEmpty();
+        List<String> policies = isAsked || !baselines.isEmpty()
+                ? asked
                 : List.of(deployment.autoscaling().policy());
         String key = isAsked ? "--policy" : "swell.deployments." + deployment.id() + ".autoscaling.policy";
         for (String policy : policies) {
@@ -98,8 +109,8 @@ final class Contenders {
 
     private List<SetPoint> setPoints(String policy) {
         boolean isAdaptive = policy.equals(ADAPTIVE);
-        List<Double> values = isAdaptive ? VIOLATION_RATES : SetPoint.SHARES;
-        return values.stream()
+        List<Double> points = isAdaptive ? VIOLATION_RATES : SetPoint.SHARES;
+        return points.stream()
                 .map(value -> new SetPoint(
                         value,
                         isAdaptive
@@ -112,7 +123,7 @@ final class Contenders {
         DeploymentConfig played = deployment(settings);
         AutoscalingConfig promised = played.autoscaling()
                 .withSlo(new ServiceLevelConfig(
-                        Optional.of(slo()), played.autoscaling().slo().violations()));
+                        Optional.of(slo), played.autoscaling().slo().violations()));
         return new SwellPolicy(
                 policy,
                 played.with(promised.withPolicy(policy)),
@@ -121,29 +132,33 @@ final class Contenders {
                 phase);
     }
 
-    /** A request that waits longer is late; also the SLO for {@code adaptive}. */
-    Duration slo() {
-        return options.slo()
-                .or(() -> deployment.autoscaling().sloWait())
-                .orElseThrow(() -> BadInput.of("--slo", "must be given where autoscaling.slo.wait is not", null));
+    /** The conditions of all runs. Without {@code warmReplicas}, a number that fits the load runs at the start. */
+    public Conditions conditions(Trace trace, Duration coldStart, OptionalInt warmReplicas) {
+        AutoscalingConfig bounds = deployment.autoscaling();
+        int slots = deployment.maxOngoingRequests();
+        int warm = warmReplicas.orElseGet(() -> Conditions.warmReplicas(trace, slots));
+        if (warmReplicas.isPresent() && warm > bounds.maxReplicas()) {
+            throw BadInput.of("--warm-replicas", "must be at most max-replicas, " + bounds.maxReplicas(), warm);
+        }
+        return new Conditions(slots, coldStart, slo, bounds.minReplicas(), bounds.maxReplicas(), warm);
     }
 
     private SwellSettings read(Map<String, Double> setPoint) {
         Map<String, String> overrides = new LinkedHashMap<>();
-        options.settings().forEach((key, value) -> overrides.put(fullKey(key), value));
+        values.forEach((key, value) -> overrides.put(fullKey(key), value));
         setPoint.forEach((key, value) -> overrides.put(fullKey(key), String.valueOf(value)));
-        return DeploymentFile.readProcess(options.config(), overrides, setPoint.isEmpty() ? "--set" : "--sweep");
+        return DeploymentFile.readProcess(file, overrides, setPoint.isEmpty() ? "--set" : "--sweep");
     }
 
     private String fullKey(String key) {
-        return DeploymentFile.fullKey(options.deployment(), key);
+        return DeploymentFile.fullKey(id, key);
     }
 
     private DeploymentConfig deployment(SwellSettings settings) {
         return settings.deployments().stream()
-                .filter(each -> each.id().equals(options.deployment()))
+                .filter(each -> each.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> BadInput.of("--set", "must not remove the deployment", options.settings()));
+                .orElseThrow(() -> BadInput.of("--set", "must not remove the deployment", values));
     }
 
     /** One of Swell's policies, as configured, with its set-points. */

@@ -15,18 +15,28 @@ import io.swell.simulator.timeline.LoadTimeline;
 import io.swell.simulator.timeline.RunTimeline;
 import io.swell.simulator.timeline.TimeBuckets;
 import io.swell.simulator.trace.LoadedTrace;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** Plays one trace with every contender and keeps the results. */
-final class Play {
+public final class Play {
+
+    /**
+     * What is computed beside one run of each contender.
+     *
+     * @param bound the lowest possible cost
+     * @param sweep runs at several set-points
+     * @param timelines the runs over time, for a page
+     */
+    public record Extras(boolean bound, boolean sweep, boolean timelines) {}
 
     /** Most buckets, as many as a screen shows. */
     private static final int MOST_BUCKETS = 900;
 
-    private final SimulateOptions options;
+    private final Extras extras;
     private final LoadedTrace loaded;
     private final Trace trace;
     private final Conditions conditions;
@@ -36,13 +46,9 @@ final class Play {
     private final List<Outcome> outcomes = new ArrayList<>();
     private final List<RunTimeline> timelines = new ArrayList<>();
 
-    Play(
-            SimulateOptions options,
-            LoadedTrace loaded,
-            Conditions conditions,
-            List<Contender> contenders,
-            Progress progress) {
-        this.options = options;
+    public Play(
+            Extras extras, LoadedTrace loaded, Conditions conditions, List<Contender> contenders, Progress progress) {
+        this.extras = extras;
         this.loaded = loaded;
         this.trace = loaded.trace();
         this.conditions = conditions;
@@ -52,33 +58,33 @@ final class Play {
     }
 
     /** Number of steps of {@link #report}. */
-    static int steps(SimulateOptions options, List<Contender> contenders) {
+    public static int steps(Extras extras, List<Contender> contenders) {
         int points = contenders.stream()
-                .mapToInt(each -> options.sweep() ? each.setPoints().size() : 0)
+                .mapToInt(each -> extras.sweep() ? each.setPoints().size() : 0)
                 .sum();
-        return contenders.size() + points + (options.bound() ? 1 : 0);
+        return contenders.size() + points + (extras.bound() ? 1 : 0);
     }
 
-    Report report() {
+    public Report report(List<Path> files, long seed) {
         for (Contender contender : contenders) {
             progress.step(contender.name());
             outcomes.add(contender.play(trace, conditions, witness()));
         }
-        Optional<Frontier> frontier = options.sweep() ? Optional.of(frontier()) : Optional.empty();
-        return new Report(options.traces(), loaded, conditions, options.seed(), outcomes, bound(), frontier);
+        Optional<Frontier> frontier = extras.sweep() ? Optional.of(frontier()) : Optional.empty();
+        return new Report(files, loaded, conditions, seed, outcomes, bound(), frontier);
     }
 
     /** The runs of the contenders over time, in order; only for a page. */
-    List<RunTimeline> timelines() {
+    public List<RunTimeline> timelines() {
         return timelines;
     }
 
-    LoadTimeline load() {
+    public LoadTimeline load() {
         return LoadTimeline.of(trace, conditions.slots(), buckets);
     }
 
     private Witness witness() {
-        if (options.html().isEmpty()) {
+        if (!extras.timelines()) {
             return Witness.NOBODY;
         }
         RunTimeline timeline = new RunTimeline(trace, conditions.sloSeconds(), buckets);
@@ -87,7 +93,7 @@ final class Play {
     }
 
     private Optional<LowerBound> bound() {
-        if (!options.bound()) {
+        if (!extras.bound()) {
             return Optional.empty();
         }
         progress.step("lower bound");

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 
 /**
  * Shows what a configuration change would have cost, and how many requests would have been late: plays recorded load
- * with the present and with the proposed configuration. The results are those of {@link Simulate} for the same file,
+ * with the present and with the proposed configuration. The results are those of {@code simulate} for the same file,
  * load and cold start.
  *
  * @param files recorded load, or one table
@@ -67,7 +67,7 @@ public record Replay(
         return lines;
     }
 
-    /** Reads the load as {@link Simulate} does with its default seed, which first draws a phase. */
+    /** Reads the load as {@code simulate} does with its default seed, which first draws a phase. */
     Trace load(DeploymentId deployment) {
         SplittableRandom random = new SplittableRandom(SEED);
         random.nextDouble();
@@ -75,7 +75,7 @@ public record Replay(
                 .trace();
     }
 
-    /** Uses the default seed of {@link Simulate}. */
+    /** Uses the default seed of {@code simulate}. */
     Outcome play(Trace load, DeploymentConfig deployment, Duration lateAfter) {
         double phase = new SplittableRandom(SEED).nextDouble();
         AutoscalingConfig autoscaling = deployment.autoscaling();

@@ -1,6 +1,6 @@
 /**
  * The command {@code swell simulate}: from files to contenders, and from results to a table and JSON. No Akka. Read
- * {@link io.swell.cli.simulate.Simulate} first.
+ * {@link io.swell.cli.simulate.Play} first.
  */
 @NullMarked
 package io.swell.cli.simulate;

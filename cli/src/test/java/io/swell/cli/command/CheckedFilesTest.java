@@ -84,6 +84,6 @@ class CheckedFilesTest {
                 InputStream.nullInputStream(),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return RootCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(streams, arguments);
     }
 }

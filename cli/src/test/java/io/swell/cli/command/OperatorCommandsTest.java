@@ -436,7 +436,7 @@ class OperatorCommandsTest {
                 InputStream.nullInputStream(),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return RootCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(streams, arguments);
     }
 
     private String out() {

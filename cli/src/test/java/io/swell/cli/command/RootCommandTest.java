@@ -2,105 +2,51 @@ package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.cli.decide.DecisionLines.Answer;
+import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.Config;
 import io.swell.cli.demo.DemoOptions;
-import io.swell.cli.operate.ApplyOptions;
-import io.swell.cli.operate.OperateOptions;
-import io.swell.cli.operate.OperatorRequest;
-import io.swell.cli.simulate.SimulateOptions;
-import io.swell.controller.decision.DecisionDryRun.Step;
-import io.swell.shared.config.AggregationFunction;
-import io.swell.shared.config.AutoscalingConfig;
-import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.PanicWindowConfig;
-import io.swell.shared.config.ResourceAmounts;
-import io.swell.shared.config.ServiceLevelConfig;
-import io.swell.shared.config.TargetTrackingConfig;
-import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.BadInput;
-import io.swell.simulator.Contender;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.Function;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class RootCommandTest {
 
     @TempDir
     private Path folder;
 
-    private final List<DemoOptions> demos = new ArrayList<>();
-    private final List<NodeOptions> nodes = new ArrayList<>();
-    private final List<SimulateOptions> simulations = new ArrayList<>();
-    private final List<OperateOptions> operations = new ArrayList<>();
-    private final List<ApplyOptions> applies = new ArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private List<DeploymentConfig> deployments = List.of(deployment("checkout"), deployment("reports"));
     private String input = "";
 
     private int swell(String... arguments) {
         out.reset();
         err.reset();
-        CommandParts parts = new CommandParts(
-                this::read, this::dryRun, this::simulate, this::node, this::demo, this::operate, this::apply);
-        CommandStreams streams = new CommandStreams(
+        return RootCommand.run(streams(), arguments);
+    }
+
+    private CommandStreams streams() {
+        return new CommandStreams(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return RootCommand.run(parts, streams, arguments);
-    }
-
-    private int apply(ApplyOptions options) {
-        applies.add(options);
-        return ExitCode.OK;
-    }
-
-    private List<DeploymentConfig> read(Path file) {
-        if (file.toString().equals("bad.conf")) {
-            throw new BadInput(List.of("a must be so, was: b", "c must be so, was: d"));
-        }
-        return deployments;
-    }
-
-    private Function<Step, Answer> dryRun(DeploymentConfig config) {
-        return step -> new Answer(step.at(), 1, config.id().name());
-    }
-
-    private int simulate(SimulateOptions options) {
-        simulations.add(options);
-        return ExitCode.OK;
-    }
-
-    private int node(NodeOptions options) {
-        nodes.add(options);
-        return ExitCode.OK;
-    }
-
-    private int demo(DemoOptions options) {
-        demos.add(options);
-        return options.seconds() == 13 ? ExitCode.FAILURE : ExitCode.OK;
-    }
-
-    private int operate(OperateOptions options) {
-        operations.add(options);
-        return options.json() ? ExitCode.FAILURE : ExitCode.OK;
     }
 
     private String out() {
@@ -111,36 +57,26 @@ class RootCommandTest {
         return err.toString(StandardCharsets.UTF_8);
     }
 
-    private static DeploymentConfig deployment(String name) {
-        return new DeploymentConfig(
-                new DeploymentId(name),
-                "com.acme.Shop",
-                "",
-                5,
-                -1,
-                new ResourceAmounts(Map.of("cpu", 0.5)),
-                Duration.ofSeconds(20),
-                new AutoscalingConfig(
-                        1,
-                        OptionalInt.empty(),
-                        8,
-                        2,
-                        Duration.ofSeconds(30),
-                        Duration.ofMillis(500),
-                        Duration.ofMinutes(10),
-                        Optional.empty(),
-                        1,
-                        1,
-                        AggregationFunction.MEAN,
-                        "ongoing-requests",
-                        ServiceLevelConfig.NONE,
-                        PanicWindowConfig.DEFAULT,
-                        TargetTrackingConfig.DEFAULT));
+    /** Writes a file of deployments and returns its name. */
+    private String file(String... deployments) throws IOException {
+        String settings =
+                """
+                 { handler = com.acme.Shop, resources.cpu = 0.5
+                   autoscaling { max-replicas = 8, upscale-delay = 500ms } }
+                """;
+        String text = Stream.of(deployments).map(name -> name + settings).collect(Collectors.joining());
+        return Files.writeString(folder.resolve("x.conf"), "swell.deployments {\n" + text + "}")
+                .toString();
+    }
+
+    private DemoOptions demo(String... arguments) {
+        return CommandLine.populateCommand(new DemoCommand(streams()), arguments)
+                .options();
     }
 
     @Test
-    void checkPrintsTheSettingsOfEachDeployment() {
-        assertThat(swell("check", "good.conf")).isEqualTo(ExitCode.OK);
+    void checkPrintsTheSettingsOfEachDeployment() throws IOException {
+        assertThat(swell("check", file("checkout", "reports"))).isEqualTo(ExitCode.OK);
         assertThat(out())
                 .isEqualTo(
                         """
@@ -152,93 +88,60 @@ class RootCommandTest {
     }
 
     @Test
-    void checkPrintsAllErrorsAndNothingElse() {
-        assertThat(swell("check", "bad.conf")).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(err()).isEqualTo("a must be so, was: b\nc must be so, was: d\n");
-        assertThat(out()).isEmpty();
+    void checkPrintsAllErrorsAndNothingElse() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("bad.conf"), "a.max-ongoing-requests = 0, b.max-ongoing-requests = 0");
+
+        assertThat(CommandRun.of("check", file).refusal().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("swell.deployments.a.max-ongoing-requests must"),
+                        line -> assertThat(line).startsWith("swell.deployments.b.max-ongoing-requests must"));
     }
 
     @Test
-    void decidePrintsADecisionForEachStep() {
+    void decidePrintsADecisionForEachStep() throws IOException {
         input = "{\"at\": 3, \"ongoing\": 1}\n";
 
-        assertThat(swell("decide", "--config", "x.conf", "--deployment", "reports"))
+        assertThat(swell("decide", "--config", file("checkout", "reports"), "--deployment", "reports"))
                 .isEqualTo(ExitCode.OK);
-        assertThat(out()).isEqualTo("{\"at\":3,\"desired\":3.0,\"target\":1,\"reason\":\"reports\"}\n");
+        assertThat(out())
+                .startsWith("{\"at\":3,\"desired\":0.5,\"target\":1,\"reason\":\"holds 1")
+                .hasLineCount(1);
     }
 
     @Test
-    void decideNeedsNoNameIfThereIsOnlyOneDeployment() {
-        deployments = List.of(deployment("solo"));
+    void decideNeedsNoNameIfThereIsOnlyOneDeployment() throws IOException {
         input = "{\"at\": 3, \"ongoing\": 1}\n";
 
-        assertThat(swell("decide", "--config", "x.conf")).isEqualTo(ExitCode.OK);
-        assertThat(out()).contains("solo");
+        assertThat(swell("decide", "--config", file("solo"))).isEqualTo(ExitCode.OK);
+        assertThat(out()).contains("\"target\":1");
     }
 
     @Test
-    void decideRefusesAnUnknownDeploymentAndAnInvalidStep() {
-        assertThat(swell("decide", "--config", "x.conf")).isEqualTo(ExitCode.BAD_INPUT);
+    void decideRefusesAnUnknownDeploymentAndAnInvalidStep() throws IOException {
+        assertThat(swell("decide", "--config", file("checkout", "reports"))).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).isEqualTo("--deployment is missing and must be one of checkout, reports\n");
 
-        assertThat(swell("decide", "--config", "x.conf", "--deployment", "none"))
+        assertThat(swell("decide", "--config", file("checkout", "reports"), "--deployment", "none"))
                 .isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).isEqualTo("--deployment must be one of checkout, reports, was: none\n");
 
         input = "{\"at\": 3}\n";
-        assertThat(swell("decide", "--config", "x.conf", "--deployment", "reports"))
+        assertThat(swell("decide", "--config", file("checkout", "reports"), "--deployment", "reports"))
                 .isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).startsWith("stdin:1: ongoing or load must be given");
 
-        deployments = List.of();
-        assertThat(swell("decide", "--config", "x.conf")).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(err()).isEqualTo("--config must name a file with a deployment, was: x.conf\n");
-    }
-
-    @Test
-    void simulateReadsItsFlags() throws IOException {
-        String trace = Files.writeString(folder.resolve("t.csv"), "").toString();
-        Path json = folder.resolve("out.json");
-        Path page = folder.resolve("out.html");
-
-        int code =
-                swell(("simulate --config x.conf --deployment reports --trace " + trace + " --cold-start 1.5m --slo 0"
-                                + " --warm-replicas 3 --policy a --policy b --baseline knative --baseline fixed=4"
-                                + " --set max-replicas=20 --set x=a=b --seed -7 --json " + json
-                                + " --bound --sweep --html " + page
-                                + " --service lognormal:mean=1s,cv=1 --column service_ms=took")
-                        .split(" "));
-
-        assertThat(err()).isEmpty();
-        assertThat(code).isEqualTo(ExitCode.OK);
-        SimulateOptions options = simulations.get(0);
-        assertThat(options.deployment()).isEqualTo(new DeploymentId("reports"));
-        assertThat(options.coldStart()).isEqualTo(Duration.ofSeconds(90));
-        assertThat(options.slo()).contains(Duration.ZERO);
-        assertThat(options.warmReplicas()).hasValue(3);
-        assertThat(options.policies()).containsExactly("a", "b");
-        assertThat(options.baselines()).extracting(Contender::name).containsExactly("knative", "fixed=4");
-        assertThat(options.settings()).containsExactly(Map.entry("max-replicas", "20"), Map.entry("x", "a=b"));
-        assertThat(options.seed()).isEqualTo(-7);
-        assertThat(options.json()).contains(json);
-        assertThat(options.html()).contains(page);
-        assertThat(options.bound()).isTrue();
-        assertThat(options.sweep()).isTrue();
-        assertThat(options.reading().service()).isPresent();
-        assertThat(options.reading().columns()).containsExactly(Map.entry("service_ms", "took"));
-        assertThat(options.traces()).containsExactly(Path.of(trace));
+        assertThat(swell("decide", "--config", file())).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(err()).isEqualTo(file() + " must declare a deployment\n");
     }
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"--trace A --trace B --cold-start 1s", "--trace A B --cold-start 1s"})
     void simulateTakesSeveralTraces(String flags) throws IOException {
-        String first = Files.writeString(folder.resolve("a.rec"), "").toString();
-        String second = Files.writeString(folder.resolve("b.rec"), "").toString();
-        String all = flags.replace("A", first).replace("B", second) + " --config x.conf --deployment reports";
-
-        assertThat(swell(("simulate " + all).split(" "))).isEqualTo(ExitCode.OK);
-
-        assertThat(simulations.get(0).traces()).containsExactly(Path.of(first), Path.of(second));
+        assertThat(CommandRun.of("simulate --config x.conf " + flags).refusal().lines())
+                .containsExactly(
+                        "--trace must be a file that can be read, was: A",
+                        "--trace must be a file that can be read, was: B");
     }
 
     @Test
@@ -255,7 +158,6 @@ class RootCommandTest {
                 .split(" "));
         assertThat(code).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).isEqualTo("--html must be another file than that of --json, was: " + folder + "/./out\n");
-        assertThat(simulations).isEmpty();
     }
 
     @Test
@@ -278,25 +180,21 @@ class RootCommandTest {
                                 + " fixed, fixed=N, was: ray",
                         "--set must be KEY=VALUE, such as max-replicas=20, was: =5",
                         "--seed must be a whole number from -2147483648 to 2147483647, was: one");
-        assertThat(simulations).isEmpty();
     }
 
     @Test
     void demoHasDefaults() {
-        assertThat(swell("demo")).isEqualTo(ExitCode.OK);
-        assertThat(demos)
-                .containsExactly(
-                        new DemoOptions(60, 20, Optional.empty(), Map.of(), 1, Optional.empty(), Optional.empty()));
+        assertThat(demo())
+                .isEqualTo(new DemoOptions(60, 20, Optional.empty(), Map.of(), 1, Optional.empty(), Optional.empty()));
     }
 
     @Test
-    void demoReadsItsFlagsAndPassesItsExitCodeOn() throws IOException {
+    void demoReadsItsFlags() throws IOException {
         Path trace = Files.writeString(folder.resolve("t.csv"), "");
         Path json = folder.resolve("out.json");
         Path record = folder.resolve("load.rec");
 
-        int code = swell(
-                "demo",
+        DemoOptions options = demo(
                 "--seconds",
                 "13",
                 "--handles=200",
@@ -309,9 +207,8 @@ class RootCommandTest {
                 "--record",
                 record.toString());
 
-        assertThat(code).isEqualTo(ExitCode.FAILURE);
-        assertThat(demos)
-                .containsExactly(new DemoOptions(
+        assertThat(options)
+                .isEqualTo(new DemoOptions(
                         13, 200, Optional.of(trace), Map.of(), 2.5, Optional.of(json), Optional.of(record)));
     }
 
@@ -340,7 +237,6 @@ class RootCommandTest {
                         --speed must be a number above 0 and at most 100000, was: -1
                         --json must be a file that can be written, was: no/such/folder/out.json
                         """);
-        assertThat(demos).isEmpty();
     }
 
     @ParameterizedTest(name = "--speed {0} is refused")
@@ -361,18 +257,16 @@ class RootCommandTest {
     @Test
     void nodeReadsItsFlags() {
         Path record = folder.resolve("load.rec");
+        String flags = "--host h --port 0 --role a --role b --seed-node h:25520 --record " + record;
 
-        assertThat(swell(
-                        ("node --host h --port 0 --role a --role b --seed-node h:25520 --record " + record).split(" ")))
-                .isEqualTo(ExitCode.OK);
-        assertThat(nodes)
-                .containsExactly(new NodeOptions(
-                        Optional.empty(),
-                        Optional.of("h"),
-                        OptionalInt.of(0),
-                        List.of("a", "b"),
-                        List.of("h:25520"),
-                        Optional.of(record)));
+        Config config = CommandLine.populateCommand(new NodeCommand(streams()), flags.split(" "))
+                .configuration();
+
+        assertThat(config.getString("akka.remote.artery.canonical.hostname")).isEqualTo("h");
+        assertThat(config.getInt("akka.remote.artery.canonical.port")).isZero();
+        assertThat(config.getStringList("akka.cluster.roles")).containsExactly("a", "b");
+        assertThat(config.getStringList("akka.cluster.seed-nodes")).containsExactly("akka://swell@h:25520");
+        assertThat(config.getString("swell.recorder.file")).isEqualTo(record.toString());
     }
 
     @ParameterizedTest(name = "{0} {1} is refused")
@@ -390,7 +284,6 @@ class RootCommandTest {
     void nodeRefusesEachInvalidFlag(String flag, String value, String rule) {
         assertThat(swell("node", flag, value)).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).isEqualTo(flag + " " + rule + ", was: " + value + "\n");
-        assertThat(nodes).isEmpty();
     }
 
     @ParameterizedTest(name = "swell {0}")
@@ -409,47 +302,36 @@ class RootCommandTest {
         assertThat(swell(arguments.split(" "))).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).startsWith("swell: ").contains(hint).doesNotContain("\tat ");
         assertThat(out()).isEmpty();
-        assertThat(demos).isEmpty();
     }
 
-    @Test
-    void operatorCommandsReadTheirArguments() throws IOException {
-        DeploymentId echo = new DeploymentId("echo");
-        Path config = Files.createFile(folder.resolve("a.conf"));
-
-        assertThat(swell("status")).isEqualTo(ExitCode.OK);
-        assertThat(swell("status", "echo", "--json")).isEqualTo(ExitCode.FAILURE);
-        assertThat(swell("explain", "echo", "--config", config.toString())).isEqualTo(ExitCode.OK);
-        assertThat(swell("scale", "echo", "8", "--for", "30m", "--reason", "a sale", "--url", "http://[::1]:80/"))
-                .isEqualTo(ExitCode.OK);
-        assertThat(swell("pause", "echo")).isEqualTo(ExitCode.OK);
-        assertThat(swell("resume", "echo")).isEqualTo(ExitCode.OK);
-
-        assertThat(operations)
-                .containsExactly(
-                        asked(new OperatorRequest.ShowAll(), Optional.empty(), Optional.empty(), false),
-                        asked(new OperatorRequest.Show(echo), Optional.empty(), Optional.empty(), true),
-                        asked(new OperatorRequest.Explain(echo), Optional.empty(), Optional.of(config), false),
-                        asked(
-                                new OperatorRequest.Scale(echo, 8, Optional.of("30m"), Optional.of("a sale")),
-                                Optional.of(URI.create("http://[::1]:80/")),
-                                Optional.empty(),
-                                false),
-                        asked(
-                                new OperatorRequest.Pause(echo, Optional.empty(), Optional.empty()),
-                                Optional.empty(),
-                                Optional.empty(),
-                                false),
-                        asked(
-                                new OperatorRequest.Resume(echo, Optional.empty()),
-                                Optional.empty(),
-                                Optional.empty(),
-                                false));
-    }
-
-    private static OperateOptions asked(
-            OperatorRequest request, Optional<URI> url, Optional<Path> config, boolean json) {
-        return new OperateOptions(request, url, config, Optional.empty(), json);
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "status ! GET /deployments",
+                "status echo --json ! GET /deployments/echo",
+                "explain echo ! GET /deployments/echo",
+                "scale echo 8 --for 30m --reason sale ! POST /deployments/echo/scale {\"replicas\":8,\"for\":\"30m\",\"reason\":\"sale\"}",
+                "pause echo ! POST /deployments/echo/pause {}",
+                "resume echo ! POST /deployments/echo/resume {}",
+            })
+    void operatorCommandsSendTheirArguments(String line, String expected) throws IOException {
+        List<String> requests = new CopyOnWriteArrayList<>();
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext("/", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            requests.add((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body).strip());
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+        });
+        node.start();
+        try {
+            String url = "http://127.0.0.1:" + node.getAddress().getPort() + "/";
+            assertThat(CommandRun.of(line, "--url", url).code()).isEqualTo(ExitCode.FAILURE);
+        } finally {
+            node.stop(0);
+        }
+        assertThat(requests).containsExactly(expected);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -466,10 +348,9 @@ class RootCommandTest {
                 "scale echo ! swell: Missing required parameter: 'REPLICAS'",
                 "explain ! swell: Missing required parameter: 'NAME'",
             })
-    void operatorCommandsReportInvalidArgumentsWithoutARequest(String arguments, String expected) {
+    void operatorCommandsReportInvalidArguments(String arguments, String expected) {
         assertThat(swell(arguments.split(" "))).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).startsWith(expected);
-        assertThat(operations).isEmpty();
     }
 
     @Test
@@ -495,18 +376,5 @@ class RootCommandTest {
         assertThat(swell(arguments.split(" "))).isEqualTo(ExitCode.OK);
         assertThat(out()).contains(expected);
         assertThat(err()).isEmpty();
-    }
-
-    @Test
-    void applyReadsItsFlags() {
-        assertThat(swell("apply", "a.conf", "--prune", "--wait", "--timeout", "30s"))
-                .isEqualTo(ExitCode.OK);
-
-        assertThat(applies).singleElement().satisfies(options -> {
-            assertThat(options.deployments()).isEqualTo(deployments);
-            assertThat(options.prune()).isTrue();
-            assertThat(options.dryRun()).isFalse();
-            assertThat(options.patience()).contains(Duration.ofSeconds(30));
-        });
     }
 }

@@ -66,7 +66,7 @@ class UserClassesTest {
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return RootCommand.run(Wiring.parts(streams), streams, arguments);
+        return RootCommand.run(streams, arguments);
     }
 
     private String config(String text) throws IOException {

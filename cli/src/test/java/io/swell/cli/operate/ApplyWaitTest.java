@@ -4,29 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.swell.cli.command.CommandRun;
 import io.swell.node.management.view.ChangeView;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Applied;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentsView;
-import io.swell.shared.config.DeploymentText;
-import io.swell.shared.id.DeploymentId;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code apply --wait} during a fail-over, and when another operator applies a change. */
 class ApplyWaitTest {
@@ -34,7 +30,11 @@ class ApplyWaitTest {
     private static final String NO_ANSWER = "";
 
     private final Queue<String> states = new ArrayDeque<>();
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private String out = "";
+
+    @TempDir
+    private Path folder;
+
     private HttpServer node;
 
     @BeforeEach
@@ -51,45 +51,32 @@ class ApplyWaitTest {
     }
 
     @Test
-    void waitsUntilTheControllerReportsItsChange() {
+    void waitsUntilTheControllerReportsItsChange() throws IOException {
         states.addAll(List.of(state(1), NO_ANSWER, state(2)));
 
         assertThat(apply()).isZero();
 
         assertThat(states).isEmpty();
-        assertThat(out.toString(StandardCharsets.UTF_8))
+        assertThat(out)
                 .contains("echo: the controller has not reported it since the change\n")
                 .endsWith("all replicas run as applied\n");
     }
 
     @Test
-    void failsIfAnotherOperatorHasChangedTheDeployment() {
+    void failsIfAnotherOperatorHasChangedTheDeployment() throws IOException {
         states.add(state(3));
 
         assertThat(apply()).isEqualTo(1);
 
-        assertThat(out.toString(StandardCharsets.UTF_8))
-                .endsWith("echo: somebody else has changed it since; it has version 3\n");
+        assertThat(out).endsWith("echo: somebody else has changed it since; it has version 3\n");
     }
 
-    private int apply() {
-        ApplyOptions options = new ApplyOptions(
-                Path.of("shop.conf"),
-                List.of(DeploymentText.read(new DeploymentId("echo"), "{}")),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                false,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                Optional.of(Duration.ofSeconds(20)));
-        PrintStream text = new PrintStream(out, true, StandardCharsets.UTF_8);
-        URI url = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
-        return Apply.run(options, Optional.empty(), url, Optional.empty(), text, text);
+    private int apply() throws IOException {
+        Path file = Files.writeString(folder.resolve("shop.conf"), "echo {}");
+        String url = "http://127.0.0.1:" + node.getAddress().getPort();
+        CommandRun run = CommandRun.of("apply --wait --timeout 20s --url " + url, file);
+        out = run.out() + run.err();
+        return run.code();
     }
 
     /** A change raises version 1 to 2. Each state is returned once. */

@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.cli.text.Progress;
+import io.swell.cli.command.CommandRun;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.trace.TraceOptions;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -77,25 +73,9 @@ class ReplayTest {
 
     private JsonNode simulate(Path config, Path load) throws Exception {
         Path json = folder.resolve("out.json");
-        Simulate.run(
-                new SimulateOptions(
-                        config,
-                        List.of(load),
-                        new TraceOptions(new DeploymentId("checkout"), Optional.empty(), Map.of()),
-                        COLD_START,
-                        Optional.of(LATE_AFTER),
-                        OptionalInt.empty(),
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        1,
-                        false,
-                        false,
-                        Optional.of(json),
-                        Optional.empty()),
-                new PrintStream(OutputStream.nullOutputStream()),
-                System.err,
-                Progress.NOBODY);
+        String times = " --cold-start " + COLD_START.toMillis() + "ms --slo " + LATE_AFTER.toMillis() + "ms";
+        CommandRun.of("simulate --deployment checkout" + times, "--config", config, "--trace", load, "--json", json)
+                .output();
         return new ObjectMapper().readTree(json.toFile()).get(0);
     }
 }
