@@ -3,8 +3,10 @@ package io.swell.shared.transport;
 import akka.actor.ActorRef;
 import akka.actor.Address;
 import akka.actor.Dropped;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
@@ -25,23 +27,25 @@ final class DroppedMessages {
     private DroppedMessages() {}
 
     /** @param isGone whether the cluster has removed the process at an address */
-    static Behavior<Dropped> create(Predicate<Address> isGone) {
-        return Behaviors.setup(context -> {
-            context.getSystem().eventStream().tell(new EventStream.Subscribe<>(Dropped.class, context.getSelf()));
-            return Behaviors.receiveMessage(dropped -> {
-                ActorRef recipient = dropped.recipient();
-                Address address = recipient.path().address();
-                if (isOfSwell(dropped.message()) && !address.hasLocalScope() && !isGone.test(address)) {
-                    context.getSystem()
-                            .scheduler()
-                            .scheduleOnce(
-                                    PAUSE,
-                                    () -> recipient.tell(dropped.message(), ActorRef.noSender()),
-                                    context.getExecutionContext());
-                }
-                return Behaviors.same();
-            });
+    static void sendAgain(ActorSystem<?> system, Predicate<Address> isGone) {
+        Behavior<Dropped> sender = Behaviors.receiveMessage(dropped -> {
+            ActorRef recipient = dropped.recipient();
+            Address address = recipient.path().address();
+            if (isOfSwell(dropped.message()) && !address.hasLocalScope() && !isGone.test(address)) {
+                system.scheduler()
+                        .scheduleOnce(
+                                PAUSE,
+                                () -> recipient.tell(dropped.message(), ActorRef.noSender()),
+                                system.executionContext());
+            }
+            return Behaviors.same();
         });
+        // The typed event stream subscribes asynchronously, and would miss the first messages.
+        system.classicSystem()
+                .eventStream()
+                .subscribe(
+                        Adapter.toClassic(system.systemActorOf(sender, "swell-dropped-messages", Props.empty())),
+                        Dropped.class);
     }
 
     private static boolean isOfSwell(Object message) {

@@ -111,7 +111,7 @@ public final class PayloadChannel implements Extension {
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-large-message-queue-size") / 2 : 1, LARGE_BYTES);
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
         typed.systemActorOf(receiver(), NAME, Props.empty());
-        typed.systemActorOf(DroppedMessages.create(this::isGone), "swell-dropped-messages", Props.empty());
+        DroppedMessages.sendAgain(typed, this::isGone);
     }
 
     public static PayloadChannel get(akka.actor.typed.ActorSystem<?> system) {

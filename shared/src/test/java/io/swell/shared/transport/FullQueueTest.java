@@ -2,10 +2,12 @@ package io.swell.shared.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.Dropped;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.HandleCommand;
@@ -50,6 +52,19 @@ class FullQueueTest {
         }
     }
 
+    @Test
+    void anAnswerThatIsDroppedRightAfterTheStartIsSentAgain() throws Exception {
+        try (Link link = new Link(1)) {
+            Dropped dropped = Dropped.apply(
+                    new RequestCompleted(7, link.payload(10)), "full queue", Adapter.toClassic(link.farHandle));
+
+            link.channel();
+            link.here.system().classicSystem().eventStream().publish(dropped);
+
+            assertThat(link.arrived(1)).containsExactly(7L);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 10, 20000", "3, 10, 20000", "1, 100000, 300"})
     void everyAnswerArrivesAlthoughQueuesHoldFew(int lanes, int bytes, int messages) throws Exception {
@@ -67,7 +82,7 @@ class FullQueueTest {
 
             assertThat(link.arrived(messages)).hasSize(messages);
             assertThat(waited).hasPositiveValue();
-            assertThat(sentLater).hasValue(waited.get());
+            link.handle.awaitAssert(() -> assertThat(sentLater).hasValue(waited.get()));
         }
     }
 
