@@ -49,10 +49,18 @@ final class ReleasedVersion {
             Path archive = folder.resolve("sources.tar");
             run(checkout, "git", "archive", "--output=" + archive, COMMIT);
             run(folder, "tar", "xf", archive.toString());
+            leaveOutLint();
             run(folder, folder.resolve("swell").toString(), "--help"); // builds, without installing anything
             compileFaultNode(classes);
         }
         return classes + File.pathSeparator + jars();
+    }
+
+    /** Error Prone changes no class, and takes most of the time of a build. */
+    private void leaveOutLint() throws IOException {
+        Path pom = folder.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));
+        Files.write(folder.resolve(".mvn/jvm.config"), Files.readAllBytes(checkout.resolve(".mvn/jvm.config")));
     }
 
     private void requireHistory() throws IOException, InterruptedException {
