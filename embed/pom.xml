@@ -29,14 +29,10 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-slf4j_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-stream_${scala.binary}</artifactId>
-    </dependency>
+    <!--
+      akka-stream and akka-slf4j come with akka-cluster-typed, in the version that the service has chosen for it. Named here,
+      they would keep Swell's version, and Akka refuses to start with mixed versions.
+    -->
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-http-core_${scala.binary}</artifactId>

@@ -62,7 +62,7 @@ public final class Libraries {
                     "the class path has Akka " + system.settings().config().getString("akka.version") + ", Jackson "
                             + jackson() + " and Scala " + scala.util.Properties.versionNumberString()
                             + ", with which Swell cannot write or read its messages; it needs Akka 2.8, Jackson 2.13.5 or newer"
-                            + " and Scala 2.13.11 or newer: import io.swell:swell-bom, which sets versions that fit",
+                            + " and Scala 2.13.10 or newer: import io.swell:swell-bom, which sets versions that fit",
                     e);
         }
     }
