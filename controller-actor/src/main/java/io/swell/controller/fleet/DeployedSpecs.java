@@ -124,7 +124,8 @@ public final class DeployedSpecs {
         return new RoutingLimits(
                 config.maxOngoingRequests(),
                 config.maxQueuedRequests(),
-                config.autoscaling().sloWait());
+                config.autoscaling().sloWait(),
+                config.routing());
     }
 
     /**

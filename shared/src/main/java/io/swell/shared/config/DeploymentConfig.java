@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
  * @param abandonedRequestTimeout a replica is replaced if a request runs for so long after its caller has given up;
  *     empty for never
+ * @param routing retries, hedging and outliers
  * @param autoscaling a fixed number of replicas is an equal minimum and maximum
  */
 public record DeploymentConfig(
@@ -28,6 +29,7 @@ public record DeploymentConfig(
         ResourceAmounts resources,
         Duration gracefulShutdownTimeout,
         Optional<Duration> abandonedRequestTimeout,
+        RoutingConfig routing,
         AutoscalingConfig autoscaling) {
 
     public DeploymentConfig {
@@ -41,6 +43,30 @@ public record DeploymentConfig(
                 .timerOrZero("graceful-shutdown-timeout", gracefulShutdownTimeout);
         abandonedRequestTimeout.ifPresent(limit -> rules.timer("abandoned-request-timeout", limit));
         rules.orThrow();
+    }
+
+    /** A configuration with the default routing. */
+    public DeploymentConfig(
+            DeploymentId id,
+            String handler,
+            String handlerConfig,
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            Optional<Duration> abandonedRequestTimeout,
+            AutoscalingConfig autoscaling) {
+        this(
+                id,
+                handler,
+                handlerConfig,
+                maxOngoingRequests,
+                maxQueuedRequests,
+                resources,
+                gracefulShutdownTimeout,
+                abandonedRequestTimeout,
+                RoutingConfig.DEFAULT,
+                autoscaling);
     }
 
     /** A configuration without {@code abandoned-request-timeout}. */
@@ -76,6 +102,7 @@ public record DeploymentConfig(
                 resources,
                 gracefulShutdownTimeout,
                 abandonedRequestTimeout,
+                routing,
                 autoscaling);
     }
 
@@ -95,6 +122,7 @@ public record DeploymentConfig(
                 resources,
                 gracefulShutdownTimeout,
                 abandonedRequestTimeout,
+                routing,
                 other);
     }
 
@@ -106,6 +134,7 @@ public record DeploymentConfig(
         section.require(section.wholeNumber("replicas") >= 1, "replicas", "must be at least 1");
         Optional<ResourceAmounts> resources = ResourceAmounts.read(section.section("resources"), Map.of());
         Optional<AutoscalingConfig> autoscaling = AutoscalingConfig.read(section.section("autoscaling"));
+        Optional<RoutingConfig> routing = RoutingConfig.read(section);
         return section.build(() -> new DeploymentConfig(
                         id,
                         section.text("handler"),
@@ -115,7 +144,8 @@ public record DeploymentConfig(
                         resources.orElse(ResourceAmounts.NONE),
                         section.duration("graceful-shutdown-timeout"),
                         section.optionalDuration("abandoned-request-timeout"),
+                        routing.orElse(RoutingConfig.DEFAULT),
                         autoscaling.orElse(AutoscalingConfig.STAND_IN)))
-                .filter(config -> resources.isPresent() && autoscaling.isPresent());
+                .filter(config -> resources.isPresent() && routing.isPresent() && autoscaling.isPresent());
     }
 }

@@ -195,6 +195,13 @@ public final class DeploymentText {
         values.put("max-queued-requests", config.maxQueuedRequests());
         values.put("graceful-shutdown-timeout", text(config.gracefulShutdownTimeout()));
         values.put("abandoned-request-timeout", text(config.abandonedRequestTimeout()));
+        RoutingConfig routing = config.routing();
+        OptionalInt hedge = routing.hedgePercentile();
+        values.put("idempotent", routing.idempotent());
+        values.put(
+                "retries",
+                map("budget", routing.retryBudget(), "hedge-after", hedge.isPresent() ? "p" + hedge.getAsInt() : null));
+        values.put("avoid-outliers", routing.avoidOutliers());
         values.put(
                 RESOURCES, new LinkedHashMap<String, Object>(config.resources().amounts()));
         values.put(AUTOSCALING, values(config.autoscaling()));

@@ -11,6 +11,7 @@ final class EqualParts {
 
     private final Map<String, String> texts = new HashMap<>();
     private final Map<ResourceAmounts, ResourceAmounts> resources = new HashMap<>();
+    private final Map<RoutingConfig, RoutingConfig> routings = new HashMap<>();
     private final Map<AutoscalingConfig, AutoscalingConfig> autoscalings = new HashMap<>();
 
     DeploymentConfig share(DeploymentConfig config) {
@@ -23,6 +24,7 @@ final class EqualParts {
                 first(resources, config.resources()),
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout(),
+                first(routings, config.routing()),
                 first(autoscalings, config.autoscaling()));
     }
 

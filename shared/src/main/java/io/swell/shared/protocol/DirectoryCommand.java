@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import java.time.Duration;
@@ -61,7 +62,14 @@ public sealed interface DirectoryCommand {
      * @param maxQueuedRequests per handle; -1 for no limit
      * @param sloWait requests that wait longer count as late
      */
-    record RoutingLimits(int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait) {}
+    record RoutingLimits(
+            int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
+
+        /** Limits with the default routing. */
+        public RoutingLimits(int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait) {
+            this(maxOngoingRequests, maxQueuedRequests, sloWait, RoutingConfig.DEFAULT);
+        }
+    }
 
     record ReplicaAddress(ReplicaId replica, ActorRef<ReplicaCommand> ref) {}
 

@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -80,11 +81,12 @@ record RoutesColumns(
                 removed.stream().map(ReplicaId::suffix).toArray(String[]::new));
     }
 
-    RoutingLimits limits() {
+    RoutingLimits limits(RoutingConfig routing) {
         return new RoutingLimits(
                 maxOngoingRequests,
                 maxQueuedRequests,
-                sloWaitNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(sloWaitNanos)));
+                sloWaitNanos < 0 ? Optional.empty() : Optional.of(Duration.ofNanos(sloWaitNanos)),
+                routing);
     }
 
     ReplicaId replica(int row) {

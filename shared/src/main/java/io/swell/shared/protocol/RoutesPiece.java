@@ -1,19 +1,24 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.ReplicaPlace.Located;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * One deployment's part of a routing update, in CBOR, encoded once for all processes. The update contains the paths for
@@ -23,6 +28,35 @@ public final class RoutesPiece {
 
     private static final ObjectMapper CBOR =
             new CBORMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+    /** A decoded piece. */
+    record Content(RoutesColumns columns, RoutingConfig routing) {}
+
+    /**
+     * A second CBOR value after the columns, unless the routing is the default. Older versions refuse further columns, but do
+     * not read past them.
+     *
+     * @param hedgePercentile 0 for none
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Trailer(boolean idempotent, double retryBudget, int hedgePercentile, boolean avoidOutliers) {
+
+        static Trailer of(RoutingConfig routing) {
+            return new Trailer(
+                    routing.idempotent(),
+                    routing.retryBudget(),
+                    routing.hedgePercentile().orElse(0),
+                    routing.avoidOutliers());
+        }
+
+        RoutingConfig routing() {
+            return new RoutingConfig(
+                    idempotent,
+                    retryBudget,
+                    hedgePercentile == 0 ? OptionalInt.empty() : OptionalInt.of(hedgePercentile),
+                    avoidOutliers);
+        }
+    }
 
     private final byte[] cbor;
 
@@ -45,8 +79,13 @@ public final class RoutesPiece {
             List<Located> added,
             List<ReplicaId> removed) {
         try {
-            return new RoutesPiece(CBOR.writeValueAsBytes(
-                    RoutesColumns.of(deployment, availability, detail, limits, complete, added, removed)));
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            CBOR.writeValue(
+                    bytes, RoutesColumns.of(deployment, availability, detail, limits, complete, added, removed));
+            if (!limits.routing().equals(RoutingConfig.DEFAULT)) {
+                CBOR.writeValue(bytes, Trailer.of(limits.routing()));
+            }
+            return new RoutesPiece(bytes.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException("routes of " + deployment + " cannot be encoded", e);
         }
@@ -58,9 +97,14 @@ public final class RoutesPiece {
     }
 
     /** @throws IllegalArgumentException if it is damaged */
-    RoutesColumns columns() {
-        try {
-            return CBOR.readValue(cbor, RoutesColumns.class);
+    Content content() {
+        try (JsonParser values = CBOR.createParser(cbor)) {
+            RoutesColumns columns = CBOR.readValue(values, RoutesColumns.class);
+            return new Content(
+                    columns,
+                    values.nextToken() == null
+                            ? RoutingConfig.DEFAULT
+                            : CBOR.readValue(values, Trailer.class).routing());
         } catch (IOException e) {
             throw new IllegalArgumentException("routes cannot be read", e);
         }
@@ -83,6 +127,6 @@ public final class RoutesPiece {
 
     @Override
     public String toString() {
-        return "routes of " + columns().deployment() + ", " + cbor.length + " bytes";
+        return "routes of " + content().columns().deployment() + ", " + cbor.length + " bytes";
     }
 }

@@ -31,11 +31,12 @@ public final class RoutesReader {
             paths.put(parent.number(), parent.path());
         }
         return update.pieces().stream()
-                .map(piece -> routes(piece.columns(), paths))
+                .map(piece -> routes(piece.content(), paths))
                 .toList();
     }
 
-    private DeploymentRoutes routes(RoutesColumns columns, Map<Integer, String> paths) {
+    private DeploymentRoutes routes(RoutesPiece.Content content, Map<Integer, String> paths) {
+        RoutesColumns columns = content.columns();
         List<ReplicaAddress> added = new ArrayList<>();
         for (int row = 0; row < columns.added().length; row++) {
             String path = paths.get(columns.parents()[row]);
@@ -54,7 +55,7 @@ public final class RoutesReader {
                 columns.deployment(),
                 columns.availability(),
                 columns.detail(),
-                columns.limits(),
+                columns.limits(content.routing()),
                 columns.complete(),
                 added,
                 removed);

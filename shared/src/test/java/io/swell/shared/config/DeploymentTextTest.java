@@ -26,6 +26,8 @@ class DeploymentTextTest {
             "handler", "com.acme.Echo",
             "handler-config", "{ model { name = \"a.b\", sizes = [1, 2] }, empty = null }",
             "abandoned-request-timeout", "null",
+            "retries.hedge-after", "p95",
+            "avoid-outliers", "false",
             "autoscaling.initial-replicas", "2",
             "autoscaling.aggregation-function", "max",
             "autoscaling.policy", "panic-window",

@@ -22,7 +22,7 @@ final class Spelled {
             return out(payload.toWire());
         }
         if (value instanceof RoutesPiece piece) {
-            return out(piece.columns());
+            return out(piece.content());
         }
         if (value instanceof PackedLoad load) {
             return rows(load.unpacked());

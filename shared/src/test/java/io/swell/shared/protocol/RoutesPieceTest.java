@@ -1,0 +1,43 @@
+package io.swell.shared.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.swell.shared.config.RoutingConfig;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class RoutesPieceTest {
+
+    private static final RoutingConfig ROUTING = new RoutingConfig(true, 0.1, OptionalInt.of(90), false);
+
+    private static RoutesPiece piece(RoutingConfig routing) {
+        return RoutesPiece.of(
+                new DeploymentId("echo"),
+                Availability.DEPLOYED,
+                "",
+                new RoutingLimits(7, -1, Optional.empty(), routing),
+                true,
+                List.of(),
+                List.of());
+    }
+
+    @Test
+    void carriesTheRouting() {
+        assertThat(piece(ROUTING).content().routing()).isEqualTo(ROUTING);
+        assertThat(piece(RoutingConfig.DEFAULT).content().routing()).isEqualTo(RoutingConfig.DEFAULT);
+    }
+
+    @Test
+    void isReadByOlderVersionsThatKnowOnlyTheColumns() throws IOException {
+        RoutesColumns columns = new CBORMapper().readValue(piece(ROUTING).toWire(), RoutesColumns.class);
+
+        assertThat(columns.maxOngoingRequests()).isEqualTo(7);
+    }
+}
