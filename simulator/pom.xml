@@ -18,10 +18,6 @@
       <artifactId>swell-controller-actor</artifactId>
     </dependency>
     <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-test-support</artifactId>
       <scope>test</scope>

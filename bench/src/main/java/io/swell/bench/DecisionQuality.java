@@ -2,10 +2,10 @@ package io.swell.bench;
 
 import io.swell.bench.BenchMain.Call;
 import io.swell.bench.quality.Bound;
+import io.swell.bench.quality.CellSummary;
 import io.swell.bench.quality.Matrix;
+import io.swell.bench.quality.PublicLoads;
 import io.swell.bench.quality.QualityTables;
-import io.swell.bench.quality.RecordedLoad;
-import io.swell.bench.quality.Standing;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,12 +25,12 @@ final class DecisionQuality implements Bench {
     @Override
     public BenchReport run(Call call) {
         Optional<MarkedPage> page = call.file("--markdown").map(file -> MarkedPage.read(file, QualityPage.PARTS));
-        RecordedLoad recorded = QualityRun.recorded(call);
+        PublicLoads recorded = QualityRun.recorded(call);
         Matrix matrix = call.quick() ? Matrix.quick(recorded.present()) : Matrix.full(recorded.present());
         QualityRun run = QualityRun.of(call, recorded, matrix, Bound.PROVED);
         run.report()
                 .line("")
-                .table(QualityTables.headline(Standing.of(run.results())).text());
+                .table(QualityTables.headline(CellSummary.of(run.results())).text());
         page.map(document -> QualityPage.fill(document, run.results(), call.quick(), recorded.missing()))
                 .ifPresent(run.report()::page);
         return run.report();

@@ -4,7 +4,7 @@ import io.swell.bench.BenchMain.Call;
 import io.swell.bench.quality.Bound;
 import io.swell.bench.quality.DrawnMatrix;
 import io.swell.bench.quality.Matrix;
-import io.swell.bench.quality.RecordedLoad;
+import io.swell.bench.quality.PublicLoads;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ final class DrawnLoads implements Bench {
     @Override
     public BenchReport run(Call call) {
         Optional<MarkedPage> page = call.file("--markdown").map(file -> MarkedPage.read(file, QualityPage.DRAWN));
-        RecordedLoad recorded = QualityRun.recorded(call);
+        PublicLoads recorded = QualityRun.recorded(call);
         Matrix matrix =
                 new DrawnMatrix(recorded.present()).of(call.number("--first", 1), call.quick() ? LOADS_QUICK : LOADS);
         QualityRun run = QualityRun.of(call, recorded, matrix, Bound.UNKNOWN);

@@ -1,8 +1,8 @@
 package io.swell.bench;
 
 import io.swell.bench.quality.CellResult;
+import io.swell.bench.quality.CellSummary;
 import io.swell.bench.quality.QualityTables;
-import io.swell.bench.quality.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ final class QualityPage {
 
     /** @param skipped workloads whose recordings are missing; may be empty */
     static MarkedPage fill(MarkedPage page, List<CellResult> results, boolean quick, List<String> skipped) {
-        return page.with("summary", summary(Standing.of(results), quick, skipped))
+        return page.with("summary", summary(CellSummary.of(results), quick, skipped))
                 .with("families", QualityTables.families(results).markdown())
                 .with("cells", QualityTables.cells(results))
                 .with("peers", QualityTables.peers(results).markdown());
@@ -28,20 +28,20 @@ final class QualityPage {
 
     /** Like {@link #fill}, for randomly drawn cells. */
     static MarkedPage fillDrawn(MarkedPage page, List<CellResult> results, boolean quick, List<String> skipped) {
-        List<String> lines = introduction(Standing.of(results), quick, skipped);
+        List<String> lines = introduction(CellSummary.of(results), quick, skipped);
         lines.add("");
         lines.addAll(QualityTables.families(results).markdown());
         return page.with("drawn", lines);
     }
 
-    private static List<String> summary(Standing standing, boolean quick, List<String> skipped) {
+    private static List<String> summary(CellSummary standing, boolean quick, List<String> skipped) {
         List<String> lines = introduction(standing, quick, skipped);
         lines.add("");
         lines.addAll(QualityTables.headline(standing).markdown());
         return lines;
     }
 
-    private static List<String> introduction(Standing standing, boolean quick, List<String> skipped) {
+    private static List<String> introduction(CellSummary standing, boolean quick, List<String> skipped) {
         List<String> lines = new ArrayList<>();
         if (quick) {
             lines.addAll(List.of("*Quick run with only some of the cells. Do not quote its figures.*", ""));
@@ -53,7 +53,7 @@ final class QualityPage {
         return lines;
     }
 
-    private static List<String> sentences(Standing standing) {
+    private static List<String> sentences(CellSummary standing) {
         return List.of(
                 String.format(
                         Locale.ROOT,

@@ -6,8 +6,8 @@ import io.swell.bench.quality.CellJson;
 import io.swell.bench.quality.CellResult;
 import io.swell.bench.quality.Matrix;
 import io.swell.bench.quality.MatrixRun;
+import io.swell.bench.quality.PublicLoads;
 import io.swell.bench.quality.QualityTables;
-import io.swell.bench.quality.RecordedLoad;
 import io.swell.bench.quality.SloDeployment;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,15 +22,15 @@ record QualityRun(BenchReport report, List<CellResult> results) {
     /** Default of {@code --shared}, relative to the folder of the project. Recordings are in {@code data} below it. */
     private static final Path SHARED = Path.of("..", "shared");
 
-    static RecordedLoad recorded(Call call) {
+    static PublicLoads recorded(Call call) {
         Path shared = call.file("--shared").orElseGet(() -> Path.of(System.getProperty("bench.root", "."))
                 .resolve(SHARED)
                 .normalize());
-        return new RecordedLoad(shared.resolve("data"));
+        return new PublicLoads(shared.resolve("data"));
     }
 
     /** Simulates all cells of the matrix. */
-    static QualityRun of(Call call, RecordedLoad recorded, Matrix matrix, Bound bound) {
+    static QualityRun of(Call call, PublicLoads recorded, Matrix matrix, Bound bound) {
         SloDeployment own = new SloDeployment("adaptive");
         List<CellResult> results = MatrixRun.play(matrix, own, bound, System.err::println);
         BenchReport report = new BenchReport(call.name());

@@ -4,7 +4,7 @@ import io.swell.testsupport.PurePackages;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PurePackagesTest {
+class ControllerPurityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"applied", "autoscaling", "fleet", "load", "scaling"})

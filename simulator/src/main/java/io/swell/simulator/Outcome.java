@@ -28,7 +28,7 @@ public record Outcome(
         int scaleEvents,
         int reversals,
         int peakReplicas,
-        List<ScaleEvent> events) {
+        List<TargetChange> events) {
 
     /** Share of late requests that is allowed when costs are compared. */
     public static final double VIOLATION_BUDGET = 0.01;
@@ -41,7 +41,7 @@ public record Outcome(
     }
 
     static Outcome of(String policy, double slo, WaitQuantiles waits, int requests, ReplicaLedger ledger) {
-        List<ScaleEvent> events = ledger.events();
+        List<TargetChange> events = ledger.events();
         return new Outcome(
                 policy,
                 requests,
@@ -56,11 +56,11 @@ public record Outcome(
                 events);
     }
 
-    private static int reversals(List<ScaleEvent> events) {
+    private static int reversals(List<TargetChange> events) {
         int reversals = 0;
         for (int i = 1; i < events.size(); i++) {
-            ScaleEvent before = events.get(i - 1);
-            ScaleEvent event = events.get(i);
+            TargetChange before = events.get(i - 1);
+            TargetChange event = events.get(i);
             if (before.isUp() != event.isUp() && event.at() - before.at() <= REVERSAL_SECONDS) {
                 reversals++;
             }

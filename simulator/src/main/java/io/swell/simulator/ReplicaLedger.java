@@ -6,7 +6,7 @@ import java.util.List;
 /** Adds up the cost of replicas, and records every change of the target. */
 final class ReplicaLedger {
 
-    private final List<ScaleEvent> events = new ArrayList<>();
+    private final List<TargetChange> events = new ArrayList<>();
     private double replicaSeconds;
     private int provisioned;
     private int peak;
@@ -23,7 +23,7 @@ final class ReplicaLedger {
     }
 
     void scaled(double now, int from, int to) {
-        events.add(new ScaleEvent(now, from, to));
+        events.add(new TargetChange(now, from, to));
     }
 
     /** Ends the run. */
@@ -39,7 +39,7 @@ final class ReplicaLedger {
         return peak;
     }
 
-    List<ScaleEvent> events() {
+    List<TargetChange> events() {
         return List.copyOf(events);
     }
 }

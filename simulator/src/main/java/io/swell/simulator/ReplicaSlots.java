@@ -6,7 +6,7 @@ import java.util.Arrays;
  * The busy slots of each replica, and a heap of the running ones: the least busy first, then the oldest. Replicas are
  * numbered from the oldest; a draining one keeps its busy slots and leaves the heap.
  */
-final class RunningReplicas {
+final class ReplicaSlots {
 
     private static final int ABSENT = -1;
 
@@ -16,7 +16,7 @@ final class RunningReplicas {
     /** Index in the heap. */
     private int[] place = new int[16];
 
-    RunningReplicas() {
+    ReplicaSlots() {
         Arrays.fill(place, ABSENT);
     }
 

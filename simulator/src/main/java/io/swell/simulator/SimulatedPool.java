@@ -12,7 +12,7 @@ public final class SimulatedPool {
     private final Trace trace;
     private final int slots;
     private final double coldStart;
-    private final RunningReplicas running = new RunningReplicas();
+    private final ReplicaSlots running = new ReplicaSlots();
     private final StartingReplicas starting = new StartingReplicas();
     private final DepartureHeap departures = new DepartureHeap();
     private final ReplicaLedger ledger = new ReplicaLedger();

@@ -5,7 +5,7 @@ package io.swell.simulator;
  *
  * @param at when, in seconds
  */
-public record ScaleEvent(double at, int from, int to) {
+public record TargetChange(double at, int from, int to) {
 
     boolean isUp() {
         return to > from;

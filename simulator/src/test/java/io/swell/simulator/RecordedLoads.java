@@ -1,14 +1,17 @@
 package io.swell.simulator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.swell.shared.input.InputDecoder;
-import io.swell.simulator.trace.Table;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Public workloads, read from files outside the project. Tests are skipped if their file is missing. */
@@ -24,12 +27,9 @@ public final class RecordedLoads {
      */
     public static Trace languageModel() throws IOException {
         Trace.Builder trace = new Trace.Builder();
-        try (InputStream bytes = open("azure_llm_conv_2023.csv.gz")) {
-            Table table = table(bytes, "arrival_s", "context_tokens", "generated_tokens");
-            while (table.next()) {
-                double context = 0.0002 * table.number(1);
-                trace.add(table.number(0), 0.05 + context + 0.02 * table.number(2));
-            }
+        for (double[] row : rows("azure_llm_conv_2023.csv.gz", "arrival_s,context_tokens,generated_tokens")) {
+            double context = 0.0002 * row[1];
+            trace.add(row[0], 0.05 + context + 0.02 * row[2]);
         }
         return trace.build();
     }
@@ -48,37 +48,41 @@ public final class RecordedLoads {
     private static Trace counted(String file, int from, int to, double share, double mean, RandomGenerator random)
             throws IOException {
         Trace.Builder trace = new Trace.Builder();
-        try (InputStream bytes = open(file)) {
-            Table table = table(bytes, "second", "requests");
-            while (table.next()) {
-                long second = (long) table.number(0);
-                long requests = (long) table.number(1);
-                if (second >= from && second < to) {
-                    double[] arrivals = random.doubles(requests)
-                            .filter(chance -> chance < share)
-                            .map(chance -> second - from + chance / share)
-                            .toArray();
-                    Arrays.sort(arrivals);
-                    for (double arrival : arrivals) {
-                        double law = Math.exp(
-                                Math.log(mean) - Math.log(2) / 2 + Math.sqrt(Math.log(2)) * random.nextGaussian());
-                        trace.add(arrival, Math.max(0.01, law));
-                    }
+        for (double[] row : rows(file, "second,requests")) {
+            long second = (long) row[0];
+            long requests = (long) row[1];
+            if (second >= from && second < to) {
+                double[] arrivals = random.doubles(requests)
+                        .filter(chance -> chance < share)
+                        .map(chance -> second - from + chance / share)
+                        .toArray();
+                Arrays.sort(arrivals);
+                for (double arrival : arrivals) {
+                    double law =
+                            Math.exp(Math.log(mean) - Math.log(2) / 2 + Math.sqrt(Math.log(2)) * random.nextGaussian());
+                    trace.add(arrival, Math.max(0.01, law));
                 }
             }
         }
         return trace.build();
     }
 
-    private static Table table(InputStream bytes, String... columns) throws IOException {
-        return Table.open("load", InputDecoder.text(bytes), List.of(columns)::equals, "must be as expected");
-    }
-
-    private static InputStream open(String name) throws IOException {
+    private static List<double[]> rows(String name, String header) throws IOException {
         Path file = FOLDER.resolve(name);
         if (!Files.exists(file)) {
             Assumptions.abort("skipped: a recorded load, for " + file + " is not there");
         }
-        return InputDecoder.open(file);
+        try (InputStream bytes = InputDecoder.open(file)) {
+            List<String> lines = new String(bytes.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            assertThat(lines.get(0)).isEqualTo(header);
+            return lines.stream()
+                    .skip(1)
+                    .map(line -> Stream.of(line.split(","))
+                            .mapToDouble(Double::parseDouble)
+                            .toArray())
+                    .toList();
+        }
     }
 }

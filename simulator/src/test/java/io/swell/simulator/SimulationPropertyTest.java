@@ -115,7 +115,7 @@ class SimulationPropertyTest {
         assertThat(outcome.waitP99()).isLessThanOrEqualTo(outcome.waitMax());
         assertThat(outcome.reversals()).isLessThanOrEqualTo(Math.max(0, outcome.scaleEvents() - 1));
         int target = outcome.events().isEmpty() ? 0 : outcome.events().get(0).from();
-        for (ScaleEvent event : outcome.events()) {
+        for (TargetChange event : outcome.events()) {
             assertThat(event.from()).isEqualTo(target);
             assertThat(event.to()).isNotEqualTo(target).isBetween(1, 10);
             target = event.to();

@@ -69,7 +69,7 @@ class SimulationTest {
         assertThat(outcome.waitMax()).isEqualTo(4);
         assertThat(outcome.replicaSeconds()).isEqualTo(20 + 19);
         assertThat(outcome.peakReplicas()).isEqualTo(2);
-        assertThat(outcome.events()).isEqualTo(List.of(new ScaleEvent(1, 1, 2)));
+        assertThat(outcome.events()).isEqualTo(List.of(new TargetChange(1, 1, 2)));
     }
 
     // two replicas; one is removed at 1 and drains until 5; the request of 2 waits for the other one
@@ -125,7 +125,8 @@ class SimulationTest {
                 "plan", trace(at(0, 9)), conditions(1, 2, 1), pool -> new Plan(at(1, 99), at(2, -5), at(2.5, 1)));
 
         assertThat(outcome.events())
-                .isEqualTo(List.of(new ScaleEvent(1, 1, 10), new ScaleEvent(2, 10, 0), new ScaleEvent(2.5, 0, 1)));
+                .isEqualTo(
+                        List.of(new TargetChange(1, 1, 10), new TargetChange(2, 10, 0), new TargetChange(2.5, 0, 1)));
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.swell.testsupport.PurePackages;
 import org.junit.jupiter.api.Test;
 
 /** Checks the rules that docs/ARCHITECTURE.md gives for the simulator. */
-class ArchitectureTest {
+class SimulatorRulesTest {
 
     private static final JavaClasses SIMULATOR = PurePackages.classesOf("io.swell.simulator");
 

@@ -30,6 +30,6 @@ public record Cell(String workload, int coldStartSeconds, int slots, double sloS
     /** Everything but the seed, as in {@code bursty, cold start 10 s, 5 slots, SLO 0.5 s}. */
     String place() {
         return workload + ", cold start " + coldStartSeconds + " s, " + slots + (slots == 1 ? " slot" : " slots")
-                + ", SLO " + Text.number(sloSeconds) + " s";
+                + ", SLO " + FigureText.number(sloSeconds) + " s";
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param bound Swell's cost as a multiple of the lower bound, for cells in which Swell meets the SLO
  * @param reversals of the target per hour, in each cell
  */
-public record Standing(
+public record CellSummary(
         int cells,
         int feasible,
         int met,
@@ -32,10 +32,10 @@ public record Standing(
         Ratios bound,
         Ratios reversals) {
 
-    public static Standing of(Collection<CellResult> results) {
+    public static CellSummary of(Collection<CellResult> results) {
         int feasible = (int) results.stream().filter(CellResult::isFeasible).count();
         int lost = (int) results.stream().filter(CellResult::isLost).count();
-        return new Standing(
+        return new CellSummary(
                 results.size(),
                 feasible,
                 feasible - lost,

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /** Formats figures for tables. */
-final class Text {
+final class FigureText {
 
     /** Stands for a missing figure. */
     static final String NOTHING = "–";
 
-    private Text() {}
+    private FigureText() {}
 
     /** Without trailing zeros: {@code 1}, {@code 0.25}. */
     static String number(double value) {

@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A table for a terminal or for a Markdown document. */
-public final class Table {
+public final class MarkdownTable {
 
     private final String[] headings;
     private final List<Object[]> rows = new ArrayList<>();
 
     /** @param headings names of the columns; those of numbers begin with {@code >} */
-    public Table(String... headings) {
+    public MarkdownTable(String... headings) {
         this.headings = headings.clone();
     }
 
-    public Table row(Object... cells) {
+    public MarkdownTable row(Object... cells) {
         if (cells.length != headings.length) {
             throw new IllegalArgumentException("row must have " + headings.length + " cells, was: " + cells.length);
         }

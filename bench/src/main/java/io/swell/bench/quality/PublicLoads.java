@@ -1,10 +1,10 @@
 package io.swell.bench.quality;
 
+import io.swell.cli.table.Table;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
-import io.swell.simulator.trace.Table;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Recorded loads of real services, as far as their files are in a folder. */
-public final class RecordedLoad {
+public final class PublicLoads {
 
     /** The part of the 24-hour recording that is played: nine hours from noon on. */
     private static final int NOON = 12 * 3_600;
@@ -36,7 +36,7 @@ public final class RecordedLoad {
     private final Path folder;
 
     /** @param folder the folder of the recordings; some or all may be missing */
-    public RecordedLoad(Path folder) {
+    public PublicLoads(Path folder) {
         this.folder = folder;
     }
 

@@ -17,32 +17,36 @@ public final class QualityTables {
     private QualityTables() {}
 
     /** The main figures, which may be quoted. */
-    public static Table headline(Standing standing) {
-        Table table = new Table("what", ">measured");
+    public static MarkdownTable headline(CellSummary standing) {
+        MarkdownTable table = new MarkdownTable("what", ">measured");
         table.row(
                 "cells with at most 1 % late, of those where a tuned peer or a fixed size achieves it",
                 percent(standing.shareMet()));
-        table.row("cost / best tuned peer, median", Text.ratio(standing.tuned().median()) + " ×");
-        table.row("the same, 90th percentile", Text.ratio(standing.tuned().quantile(0.9)) + " ×");
-        table.row("the same, worst cell", Text.ratio(standing.tuned().max()) + " ×");
+        table.row(
+                "cost / best tuned peer, median",
+                FigureText.ratio(standing.tuned().median()) + " ×");
+        table.row("the same, 90th percentile", FigureText.ratio(standing.tuned().quantile(0.9)) + " ×");
+        table.row("the same, worst cell", FigureText.ratio(standing.tuned().max()) + " ×");
         table.row(
                 "cost / best peer with default settings, median",
-                Text.ratio(standing.stock().median()) + " ×");
-        table.row("cost / best fixed size, median", Text.ratio(standing.fixed().median()) + " ×");
+                FigureText.ratio(standing.stock().median()) + " ×");
+        table.row(
+                "cost / best fixed size, median",
+                FigureText.ratio(standing.fixed().median()) + " ×");
         table.row(
                 "reversals per hour, 90th percentile",
-                Text.tenths(standing.reversals().quantile(0.9)));
-        table.row("the same, worst cell", Text.tenths(standing.reversals().max()));
+                FigureText.tenths(standing.reversals().quantile(0.9)));
+        table.row("the same, worst cell", FigureText.tenths(standing.reversals().max()));
         return table;
     }
 
     private static String percent(double share) {
-        return Text.tenths(100 * share) + " %";
+        return FigureText.tenths(100 * share) + " %";
     }
 
     /** One row for each family, and one for all cells. */
-    public static Table families(List<CellResult> results) {
-        Table table = new Table(
+    public static MarkdownTable families(List<CellResult> results) {
+        MarkdownTable table = new MarkdownTable(
                 "family",
                 ">cells",
                 ">SLO can be met",
@@ -55,32 +59,32 @@ public final class QualityTables {
                 ">/ lower bound",
                 ">reversals/h, 90th percentile",
                 ">most");
-        byFamily(results).forEach((family, cells) -> addFamily(table, family, Standing.of(cells)));
-        addFamily(table, "all", Standing.of(results));
+        byFamily(results).forEach((family, cells) -> addFamily(table, family, CellSummary.of(cells)));
+        addFamily(table, "all", CellSummary.of(results));
         return table;
     }
 
-    private static void addFamily(Table table, String family, Standing standing) {
+    private static void addFamily(MarkdownTable table, String family, CellSummary standing) {
         table.row(
                 family,
                 standing.cells(),
                 standing.feasible(),
-                standing.met() + " (" + Text.wholePercent(standing.shareMet()) + ")",
-                Text.ratio(standing.tuned().median()),
-                Text.ratio(standing.tuned().quantile(0.9)),
-                Text.ratio(standing.tuned().max()),
-                Text.ratio(standing.stock().median()),
-                Text.ratio(standing.fixed().median()),
-                Text.ratio(standing.bound().median()),
-                Text.tenths(standing.reversals().quantile(0.9)),
-                Text.tenths(standing.reversals().max()));
+                standing.met() + " (" + FigureText.wholePercent(standing.shareMet()) + ")",
+                FigureText.ratio(standing.tuned().median()),
+                FigureText.ratio(standing.tuned().quantile(0.9)),
+                FigureText.ratio(standing.tuned().max()),
+                FigureText.ratio(standing.stock().median()),
+                FigureText.ratio(standing.fixed().median()),
+                FigureText.ratio(standing.bound().median()),
+                FigureText.tenths(standing.reversals().quantile(0.9)),
+                FigureText.tenths(standing.reversals().max()));
     }
 
     /** One Markdown table for each family. A row combines the cells that differ only in their seed. */
     public static List<String> cells(List<CellResult> results) {
         List<String> lines = new ArrayList<>();
         byFamily(results).forEach((family, cells) -> {
-            Table table = new Table(
+            MarkdownTable table = new MarkdownTable(
                     ">cold start",
                     ">slots",
                     ">SLO",
@@ -103,24 +107,28 @@ public final class QualityTables {
         return lines;
     }
 
-    private static void addCell(Table table, Row row) {
-        Standing standing = row.standing();
+    private static void addCell(MarkdownTable table, Row row) {
+        CellSummary standing = row.standing();
         table.row(
                 row.place().coldStartSeconds() + " s",
                 row.place().slots(),
-                Text.number(row.place().sloSeconds()) + " s",
+                FigureText.number(row.place().sloSeconds()) + " s",
                 bold(
                         row.isLate(),
                         range(standing.late().median(), standing.late().max())),
-                Text.cost(row.medianCost()),
-                bold(row.isDearer(), Text.ratio(standing.tuned().median())),
+                FigureText.cost(row.medianCost()),
+                bold(row.isDearer(), FigureText.ratio(standing.tuned().median())),
                 row.most(CellResult::bestTuned),
-                bold(standing.stock().median() > 1, Text.ratio(standing.stock().median())),
+                bold(
+                        standing.stock().median() > 1,
+                        FigureText.ratio(standing.stock().median())),
                 row.most(CellResult::bestStock),
-                bold(standing.fixed().median() > 1, Text.ratio(standing.fixed().median())),
+                bold(
+                        standing.fixed().median() > 1,
+                        FigureText.ratio(standing.fixed().median())),
                 row.most(CellResult::fixed).replace("fixed ", ""),
-                Text.ratio(standing.bound().median()),
-                bold(row.isRestless(), Text.tenths(standing.reversals().max())),
+                FigureText.ratio(standing.bound().median()),
+                bold(row.isRestless(), FigureText.tenths(standing.reversals().max())),
                 row.losses());
     }
 
@@ -128,17 +136,17 @@ public final class QualityTables {
      * All cells in which Swell misses the SLO although a tuned peer or a fixed size meets it, or costs far more than
      * the best tuned peer.
      */
-    public static Table losses(List<CellResult> results) {
-        Table table = new Table("cell", ">late", ">/ best tuned", "which", ">reversals/h", "lost");
+    public static MarkdownTable losses(List<CellResult> results) {
+        MarkdownTable table = new MarkdownTable("cell", ">late", ">/ best tuned", "which", ">reversals/h", "lost");
         for (Row row : Row.of(results)) {
-            Standing standing = row.standing();
+            CellSummary standing = row.standing();
             if (row.isLate() || standing.tuned().max() > FAR) {
                 table.row(
                         row.place().place(),
                         range(standing.late().median(), standing.late().max()),
-                        Text.ratio(standing.tuned().median()),
+                        FigureText.ratio(standing.tuned().median()),
                         row.most(CellResult::bestTuned),
-                        Text.tenths(standing.reversals().max()),
+                        FigureText.tenths(standing.reversals().max()),
                         row.losses());
             }
         }
@@ -147,18 +155,20 @@ public final class QualityTables {
 
     /** The median over the seeds, followed by the maximum if that is higher. */
     private static String range(double median, double most) {
-        return most > median ? Text.percent(median) + " (" + Text.percent(most) + ")" : Text.percent(median);
+        return most > median
+                ? FigureText.percent(median) + " (" + FigureText.percent(most) + ")"
+                : FigureText.percent(median);
     }
 
     /** Cost of each peer that meets the SLO, with default settings and tuned, in thousands of replica-seconds. */
-    public static Table peers(List<CellResult> results) {
+    public static MarkdownTable peers(List<CellResult> results) {
         List<String> headings = new ArrayList<>(List.of("cell", ">Swell"));
         for (String peer : SettingRun.PEERS) {
             headings.add(">" + peer);
             headings.add(">tuned");
         }
         headings.add(">fixed");
-        Table table = new Table(headings.toArray(new String[0]));
+        MarkdownTable table = new MarkdownTable(headings.toArray(new String[0]));
         for (Row row : Row.of(results)) {
             List<Object> columns = new ArrayList<>();
             columns.add(row.place().place());
@@ -184,10 +194,11 @@ public final class QualityTables {
                 .filter(rival -> rival.score().isWithin())
                 .mapToDouble(rival -> rival.score().cost() / 1_000));
         if (costs.count() == 0) {
-            return Text.NOTHING;
+            return FigureText.NOTHING;
         }
         int seeds = row.results().size();
-        return Text.tenths(costs.median()) + (costs.count() < seeds ? " (" + costs.count() + "/" + seeds + ")" : "");
+        return FigureText.tenths(costs.median())
+                + (costs.count() < seeds ? " (" + costs.count() + "/" + seeds + ")" : "");
     }
 
     private static String bold(boolean isLost, String text) {

@@ -1,8 +1,8 @@
 package io.swell.bench.quality;
 
+import io.swell.cli.table.Table;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
-import io.swell.simulator.trace.Table;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A row of a table. It combines cells that differ only in their seed; most of its figures are medians. */
-record Row(Cell place, List<CellResult> results, Standing standing) {
+record Row(Cell place, List<CellResult> results, CellSummary standing) {
 
     /** Reversals of the target per hour above which a deployment counts as restless. */
     static final double CALM = 10;
@@ -23,7 +23,7 @@ record Row(Cell place, List<CellResult> results, Standing standing) {
                     .add(result);
         }
         return rows.entrySet().stream()
-                .map(row -> new Row(row.getKey(), row.getValue(), Standing.of(row.getValue())))
+                .map(row -> new Row(row.getKey(), row.getValue(), CellSummary.of(row.getValue())))
                 .toList();
     }
 

@@ -77,7 +77,7 @@ final class SettingRun {
     private List<Played> sweep(Contender peer) {
         List<Played> sweep = new ArrayList<>();
         for (SetPoint setPoint : peer.setPoints()) {
-            sweep.add(new Played(peer.name(), Text.number(setPoint.value()), stage.play(setPoint.contender())));
+            sweep.add(new Played(peer.name(), FigureText.number(setPoint.value()), stage.play(setPoint.contender())));
         }
         return sweep;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
-class StandingTest {
+class CellSummaryTest {
 
     @Test
     void computesMedianQuantilesMaximumAndShares() {
@@ -36,8 +36,8 @@ class StandingTest {
         assertThat(none.median()).isNaN();
         assertThat(none.max()).isNaN();
         assertThat(none.shareAtMost(1)).isNaN();
-        assertThat(Standing.of(List.of()).shareMet()).isNaN();
-        assertThat(Standing.of(List.of()).shareOfTunableMet()).isNaN();
+        assertThat(CellSummary.of(List.of()).shareMet()).isNaN();
+        assertThat(CellSummary.of(List.of()).shareOfTunableMet()).isNaN();
     }
 
     @Test
@@ -50,7 +50,7 @@ class StandingTest {
         CellResult impossible = cell(4, 0.5, 100).result();
         CellResult alone = cell(5, 0.001, 100).result();
 
-        Standing standing = Standing.of(List.of(met, late, lateWhereFixedIsNot, impossible, alone));
+        CellSummary standing = CellSummary.of(List.of(met, late, lateWhereFixedIsNot, impossible, alone));
 
         assertThat(standing.cells()).isEqualTo(5);
         assertThat(standing.feasible()).isEqualTo(3);
@@ -69,7 +69,7 @@ class StandingTest {
                 cell(2, 0.02, 10).tuned(rival("knative", "0.7", 0.01, 100)).result();
         CellResult nobodyElse = cell(3, 0.005, 500).result();
 
-        Standing standing = Standing.of(List.of(both, cheapButLate, nobodyElse));
+        CellSummary standing = CellSummary.of(List.of(both, cheapButLate, nobodyElse));
 
         assertThat(standing.tuned().count()).isEqualTo(1);
         assertThat(standing.tuned().median()).isCloseTo(0.9, within(1e-12));

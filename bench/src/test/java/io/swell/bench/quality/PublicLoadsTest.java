@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.cli.table.Table;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
-import io.swell.simulator.trace.Table;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RecordedLoadTest {
+class PublicLoadsTest {
 
     private static final Path SHARED = Path.of("..", "..", "shared", "data");
     private static final ServiceLaw LAW = ServiceLaw.parse("lognormal:mean=4s,cv=1");
@@ -32,7 +32,7 @@ class RecordedLoadTest {
     }
 
     private static Trace recorded(String name) {
-        return new RecordedLoad(SHARED)
+        return new PublicLoads(SHARED)
                 .present().stream()
                         .filter(load -> load.name().equals(name))
                         .findFirst()
@@ -74,7 +74,7 @@ class RecordedLoadTest {
     void refusesARecordingWithAnotherHeader(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("autothrottle_bursty.csv.gz"), "minute,requests\n0,1\n");
 
-        Workload bursty = new RecordedLoad(folder).present().get(0);
+        Workload bursty = new PublicLoads(folder).present().get(0);
 
         assertThatThrownBy(() -> bursty.trace(1))
                 .isInstanceOf(BadInput.class)
@@ -83,7 +83,7 @@ class RecordedLoadTest {
 
     @Test
     void listsTheMissingRecordings(@TempDir Path folder) {
-        RecordedLoad none = new RecordedLoad(folder);
+        PublicLoads none = new PublicLoads(folder);
 
         assertThat(none.present()).isEmpty();
         assertThat(none.missing())

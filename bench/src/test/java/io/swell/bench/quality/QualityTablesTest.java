@@ -87,14 +87,14 @@ class QualityTablesTest {
 
     @Test
     void refusesARowWithTheWrongNumberOfCells() {
-        assertThatThrownBy(() -> new Table("a", "b").row(1))
+        assertThatThrownBy(() -> new MarkdownTable("a", "b").row(1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("row must have 2 cells, was: 1");
     }
 
     @Test
     void escapesAVerticalBarInACell() {
-        assertThat(new Table("a", ">b").row("x|y", 1).markdown())
+        assertThat(new MarkdownTable("a", ">b").row("x|y", 1).markdown())
                 .containsExactly("| a | b |", "|---|--:|", "| x\\|y | 1 |");
     }
 }

@@ -47,13 +47,13 @@ public final class DecisionLines {
         try (InputLines lines = new InputLines("stdin", in, LONGEST_LINE)) {
             for (@Nullable String line = lines.next(); line != null; line = lines.next()) {
                 if (!line.isBlank()) {
-                    answer(lines, StepLine.parse(lines, line));
+                    answer(lines, StepJson.parse(lines, line));
                 }
             }
         }
     }
 
-    private void answer(InputLines lines, StepLine line) throws IOException {
+    private void answer(InputLines lines, StepJson line) throws IOException {
         Step step = line.step();
         if (step.at() < lastSeconds) {
             throw lines.refuse("at", "must not go backwards (last: " + lastSeconds + ")", line.at());

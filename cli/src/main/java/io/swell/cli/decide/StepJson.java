@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses one step in JSON. It accepts NaN and the like first, so that the error message can contain them. */
-final class StepLine {
+final class StepJson {
 
     private static final ObjectReader READER = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -37,7 +37,7 @@ final class StepLine {
     private final InputLines lines;
     private final ObjectNode fields;
 
-    private StepLine(InputLines lines, ObjectNode fields) {
+    private StepJson(InputLines lines, ObjectNode fields) {
         this.lines = lines;
         this.fields = fields;
     }
@@ -48,7 +48,7 @@ final class StepLine {
      * @param lines source, for messages
      * @throws io.swell.shared.input.BadInput if it is not a JSON object with known fields
      */
-    static StepLine parse(InputLines lines, String line) {
+    static StepJson parse(InputLines lines, String line) {
         JsonNode node;
         try {
             node = READER.readTree(line);
@@ -64,7 +64,7 @@ final class StepLine {
                         field.getKey(), "must be one of at, ongoing, load, queued, running, target", field.getValue());
             }
         }
-        return new StepLine(lines, fields);
+        return new StepJson(lines, fields);
     }
 
     private static String place(JsonProcessingException failure) {

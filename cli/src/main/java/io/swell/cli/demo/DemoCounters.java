@@ -36,7 +36,7 @@ public final class DemoCounters {
         failed++;
     }
 
-    public synchronized RequestCounts read() {
-        return new RequestCounts(sent, completed, rejected, expired, failed);
+    public synchronized OutcomeCounts read() {
+        return new OutcomeCounts(sent, completed, rejected, expired, failed);
     }
 }

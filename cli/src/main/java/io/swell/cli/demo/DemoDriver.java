@@ -25,7 +25,7 @@ final class DemoDriver {
      *
      * @param done whether all of the load has been sent; requests may still be open
      */
-    record Progress(RequestCounts counts, int handles, boolean done) implements DemoMessage {}
+    record Progress(OutcomeCounts counts, int handles, boolean done) implements DemoMessage {}
 
     private DemoDriver() {}
 

@@ -62,7 +62,7 @@ final class DemoRun {
             throw new DemoFailure("a process of the demo is gone: " + asked.size() + " of " + DemoNode.PROCESSES
                     + " drivers are left");
         }
-        Progress sum = new Progress(RequestCounts.ZERO, 0, true);
+        Progress sum = new Progress(OutcomeCounts.ZERO, 0, true);
         for (CompletableFuture<Progress> answer : asked) {
             Progress one = await(answer, "a driver");
             sum = new Progress(

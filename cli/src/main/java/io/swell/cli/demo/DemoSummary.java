@@ -35,7 +35,7 @@ public record DemoSummary(
         double seconds,
         int processes,
         int handles,
-        @JsonUnwrapped @JsonIgnoreProperties("open") RequestCounts requests,
+        @JsonUnwrapped @JsonIgnoreProperties("open") OutcomeCounts requests,
         long controllerMessages,
         long heartbeats,
         long urgentReports,

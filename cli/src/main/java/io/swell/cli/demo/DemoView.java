@@ -16,7 +16,7 @@ import java.util.List;
  */
 record DemoView(
         ClusterStatus status,
-        RequestCounts counts,
+        OutcomeCounts counts,
         int handles,
         List<ScaleEvent> events,
         long startMillis,

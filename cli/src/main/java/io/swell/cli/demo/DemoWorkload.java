@@ -1,10 +1,10 @@
 package io.swell.cli.demo;
 
+import io.swell.cli.table.TraceFiles;
+import io.swell.cli.table.TraceOptions;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
-import io.swell.simulator.trace.TraceFiles;
-import io.swell.simulator.trace.TraceOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -57,7 +57,7 @@ final class OpenLoopLoad {
         return handles;
     }
 
-    RequestCounts counts() {
+    OutcomeCounts counts() {
         return counters.read();
     }
 

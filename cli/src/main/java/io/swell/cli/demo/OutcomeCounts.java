@@ -11,13 +11,13 @@ import io.swell.node.demo.DemoMessage;
  * @param expired timed out
  * @param failed ended in any other way
  */
-public record RequestCounts(long sent, long completed, long rejected, long expired, long failed)
+public record OutcomeCounts(long sent, long completed, long rejected, long expired, long failed)
         implements DemoMessage {
 
-    public static final RequestCounts ZERO = new RequestCounts(0, 0, 0, 0, 0);
+    public static final OutcomeCounts ZERO = new OutcomeCounts(0, 0, 0, 0, 0);
 
-    public RequestCounts plus(RequestCounts other) {
-        return new RequestCounts(
+    public OutcomeCounts plus(OutcomeCounts other) {
+        return new OutcomeCounts(
                 sent + other.sent,
                 completed + other.completed,
                 rejected + other.rejected,

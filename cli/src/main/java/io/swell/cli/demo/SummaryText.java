@@ -42,7 +42,7 @@ final class SummaryText {
     }
 
     /** {@code 12 sent = 9 completed + 1 rejected + …}; open requests are shown if there are any. */
-    static String requests(RequestCounts counts) {
+    static String requests(OutcomeCounts counts) {
         return format(
                 "%,d sent = %,d completed + %,d rejected + %,d expired + %,d failed%s",
                 counts.sent(),

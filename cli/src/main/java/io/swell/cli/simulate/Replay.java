@@ -1,5 +1,7 @@
 package io.swell.cli.simulate;
 
+import io.swell.cli.table.TraceFiles;
+import io.swell.cli.table.TraceOptions;
 import io.swell.cli.text.Figures;
 import io.swell.cli.text.TextTable;
 import io.swell.node.page.view.WhatIfView.Run;
@@ -13,8 +15,6 @@ import io.swell.simulator.Outcome;
 import io.swell.simulator.Trace;
 import io.swell.simulator.swell.SwellPolicy;
 import io.swell.simulator.trace.ServiceLaw;
-import io.swell.simulator.trace.TraceFiles;
-import io.swell.simulator.trace.TraceOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

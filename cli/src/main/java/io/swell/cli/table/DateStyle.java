@@ -1,6 +1,6 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
-import io.swell.simulator.trace.TraceColumns.Column;
+import io.swell.cli.table.TraceColumns.Column;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Arrays;

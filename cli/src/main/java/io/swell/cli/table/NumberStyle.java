@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import java.math.BigDecimal;
 import java.util.List;

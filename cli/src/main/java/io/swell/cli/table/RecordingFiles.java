@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
@@ -8,6 +8,7 @@ import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingHeader;
 import io.swell.shared.recording.RecordingReader;
 import io.swell.shared.recording.RecordingReader.Entry;
+import io.swell.simulator.trace.RecordedSpan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import io.swell.simulator.NumberColumn;
 import io.swell.simulator.Trace;

@@ -1,7 +1,8 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
-import io.swell.simulator.trace.TraceColumns.Column;
-import io.swell.simulator.trace.TraceColumns.Meaning;
+import io.swell.cli.table.TraceColumns.Column;
+import io.swell.cli.table.TraceColumns.Meaning;
+import io.swell.simulator.trace.ServiceLaw;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses times, durations and numbers of a table's present row. */
 final class TraceCells {
-
-    /** In seconds: a week and a half. */
-    static final double LONGEST_SERVICE = 1e6;
 
     /** Tokens are read in parallel and written one after the other. */
     private static final double SECONDS_PER_CONTEXT_TOKEN = 0.0005;
@@ -71,7 +69,7 @@ final class TraceCells {
         Optional<Column> service = columns.find(Meaning.SERVICE);
         if (service.isPresent()) {
             double unit = service.get().seconds() > 0 ? service.get().seconds() : usualUnit(service.get());
-            return number(service.get(), unit, LONGEST_SERVICE, " s");
+            return number(service.get(), unit, ServiceLaw.LONGEST_SERVICE, " s");
         }
         if (columns.find(Meaning.END).isPresent()) {
             return difference(
@@ -120,8 +118,9 @@ final class TraceCells {
         LongSupplier end = time(to);
         return () -> {
             double seconds = (end.getAsLong() - start.getAsLong()) / 1e9;
-            if (!(seconds >= 0 && seconds <= LONGEST_SERVICE)) {
-                throw table.refuse(to.index(), "must be from 0 to " + (long) LONGEST_SERVICE + " s after the start");
+            if (!(seconds >= 0 && seconds <= ServiceLaw.LONGEST_SERVICE)) {
+                throw table.refuse(
+                        to.index(), "must be from 0 to " + (long) ServiceLaw.LONGEST_SERVICE + " s after the start");
             }
             return seconds;
         };

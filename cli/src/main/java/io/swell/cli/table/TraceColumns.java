@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import java.util.ArrayList;
 import java.util.Arrays;

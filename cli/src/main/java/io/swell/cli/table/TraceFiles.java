@@ -1,8 +1,11 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.shared.recording.RecordingReader;
+import io.swell.simulator.trace.LoadedTrace;
+import io.swell.simulator.trace.RecordedLoad;
+import io.swell.simulator.trace.RequestLimit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

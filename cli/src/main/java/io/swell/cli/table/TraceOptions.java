@@ -1,6 +1,7 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.simulator.trace.ServiceLaw;
 import java.util.Map;
 import java.util.Optional;
 

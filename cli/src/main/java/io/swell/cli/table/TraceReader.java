@@ -1,9 +1,11 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
+import io.swell.cli.table.TraceColumns.Column;
+import io.swell.cli.table.TraceColumns.Meaning;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
-import io.swell.simulator.trace.TraceColumns.Column;
-import io.swell.simulator.trace.TraceColumns.Meaning;
+import io.swell.simulator.trace.LoadedTrace;
+import io.swell.simulator.trace.RequestLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.text.DecimalFormat;

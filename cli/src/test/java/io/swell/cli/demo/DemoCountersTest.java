@@ -34,7 +34,7 @@ class DemoCountersTest {
         counters.sent();
         counters.broke();
 
-        assertThat(counters.read()).isEqualTo(new RequestCounts(8, 2, 1, 1, 4));
+        assertThat(counters.read()).isEqualTo(new OutcomeCounts(8, 2, 1, 1, 4));
         assertThat(counters.read().addsUp()).isTrue();
     }
 
@@ -59,13 +59,13 @@ class DemoCountersTest {
 
     @Test
     void countsOfSeveralDriversAddUp() {
-        RequestCounts sum = new RequestCounts(10, 4, 3, 2, 1).plus(new RequestCounts(5, 5, 0, 0, 0));
+        OutcomeCounts sum = new OutcomeCounts(10, 4, 3, 2, 1).plus(new OutcomeCounts(5, 5, 0, 0, 0));
 
         assertThat(sum)
-                .isEqualTo(new RequestCounts(15, 9, 3, 2, 1))
-                .extracting(RequestCounts::addsUp)
+                .isEqualTo(new OutcomeCounts(15, 9, 3, 2, 1))
+                .extracting(OutcomeCounts::addsUp)
                 .isEqualTo(true);
-        assertThat(RequestCounts.ZERO.plus(sum)).isEqualTo(sum);
+        assertThat(OutcomeCounts.ZERO.plus(sum)).isEqualTo(sum);
     }
 
     @Test
@@ -80,6 +80,6 @@ class DemoCountersTest {
                         .toArray(CompletableFuture[]::new))
                 .join();
 
-        assertThat(counters.read()).isEqualTo(new RequestCounts(40_000, 40_000, 0, 0, 0));
+        assertThat(counters.read()).isEqualTo(new OutcomeCounts(40_000, 40_000, 0, 0, 0));
     }
 }

@@ -64,7 +64,7 @@ class DemoDisplayTest {
     private static DemoView view(double seconds, ClusterStatus status, ScaleEvent... events) {
         return new DemoView(
                 status,
-                new RequestCounts(1_234, 1_200, 0, 0, 0),
+                new OutcomeCounts(1_234, 1_200, 0, 0, 0),
                 60,
                 List.of(events),
                 1_000_000,

@@ -14,7 +14,7 @@ class DemoSummaryTest {
             60.25,
             3,
             60,
-            new RequestCounts(3456, 3450, 4, 2, 0),
+            new OutcomeCounts(3456, 3450, 4, 2, 0),
             183,
             12,
             7,

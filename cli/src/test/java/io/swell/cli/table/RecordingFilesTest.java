@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +16,7 @@ import io.swell.shared.recording.LoadSampler;
 import io.swell.shared.recording.RecordingWriter;
 import io.swell.shared.report.ProcessReports;
 import io.swell.simulator.Trace;
+import io.swell.simulator.trace.ServiceLaw;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Traces that are read from recordings of one or more processes. */
-class RecordedLoadTest {
+class RecordingFilesTest {
 
     private static final DeploymentId ECHO = new DeploymentId("echo");
     private static final DeploymentId OTHER = new DeploymentId("other");

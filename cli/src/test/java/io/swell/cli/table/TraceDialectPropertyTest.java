@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
-package io.swell.simulator.trace;
+package io.swell.cli.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.Trace;
+import io.swell.simulator.trace.LoadedTrace;
+import io.swell.simulator.trace.RequestLimit;
+import io.swell.simulator.trace.ServiceLaw;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * once. If it becomes due earlier, it gets a new entry, and the outdated one is removed with others, once there are as many
  * as valid ones.
  */
-final class DueTimes<T> {
+final class DueDeployments<T> {
 
     static final long NEVER = Long.MAX_VALUE;
 

@@ -16,12 +16,12 @@ final class PolicyStates {
     /** 2^32 / golden ratio: its multiples are far apart. */
     private static final int GOLDEN = 0x9E3779B9;
 
-    private final DueTimes<Keeper> due = new DueTimes<>();
+    private final DueDeployments<Keeper> due = new DueDeployments<>();
 
     /** One policy, and its last saved state. */
     static final class Keeper {
         private final DeploymentScaler deployment;
-        private final DueTimes.Slot<Keeper> slot = new DueTimes.Slot<>(this);
+        private final DueDeployments.Slot<Keeper> slot = new DueDeployments.Slot<>(this);
         private final boolean learns;
         private byte[] kept = {};
         private boolean isDue;
@@ -64,7 +64,7 @@ final class PolicyStates {
     /** The policy's deployment was removed. */
     void forget(Keeper keeper) {
         keeper.isDue = true; // so that a later decision does not schedule it again
-        due.schedule(keeper.slot, DueTimes.NEVER);
+        due.schedule(keeper.slot, DueDeployments.NEVER);
     }
 
     /** The changed states that are due. */

@@ -27,7 +27,7 @@ final class ScaledDeployments {
     private final List<@Nullable Scaled> byOrdinal = new ArrayList<>();
 
     private final Queue<Scaled> dirty = new ArrayDeque<>();
-    private final DueTimes<Scaled> due = new DueTimes<>();
+    private final DueDeployments<Scaled> due = new DueDeployments<>();
 
     ScaledDeployments(ControllerSettings settings, ClusterLoad load, PolicyLimit limit) {
         this.settings = settings;
@@ -39,7 +39,7 @@ final class ScaledDeployments {
     static final class Scaled {
         final DeploymentScaler state;
         final DeploymentLoad load;
-        private final DueTimes.Slot<Scaled> slot = new DueTimes.Slot<>(this);
+        private final DueDeployments.Slot<Scaled> slot = new DueDeployments.Slot<>(this);
         RecordedMetrics metrics = RecordedMetrics.NONE;
         /** Null for a policy without a state. */
         PolicyStates.@Nullable Keeper keeper;
@@ -83,7 +83,7 @@ final class ScaledDeployments {
         if (known != null) {
             byOrdinal.set(known.load.ordinal(), null);
             load.release(deployment);
-            due.schedule(known.slot, DueTimes.NEVER);
+            due.schedule(known.slot, DueDeployments.NEVER);
             dirty.remove(known);
         }
         return known;
@@ -125,7 +125,7 @@ final class ScaledDeployments {
         }
     }
 
-    /** A decision is due at that time, though nothing happens; {@link DueTimes#NEVER} for none. */
+    /** A decision is due at that time, though nothing happens; {@link DueDeployments#NEVER} for none. */
     void touchAt(Scaled scaled, long micros) {
         due.schedule(scaled.slot, micros);
     }
@@ -148,7 +148,7 @@ final class ScaledDeployments {
         return next;
     }
 
-    /** When the next decision is due; {@link DueTimes#NEVER} for none. */
+    /** When the next decision is due; {@link DueDeployments#NEVER} for none. */
     long dueMicros() {
         return dirty.isEmpty() ? due.nextMicros() : Long.MIN_VALUE;
     }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class DueTimesTest {
+class DueDeploymentsTest {
 
-    private final DueTimes<String> times = new DueTimes<>();
-    private final DueTimes.Slot<String> echo = new DueTimes.Slot<>("echo");
-    private final DueTimes.Slot<String> other = new DueTimes.Slot<>("other");
+    private final DueDeployments<String> times = new DueDeployments<>();
+    private final DueDeployments.Slot<String> echo = new DueDeployments.Slot<>("echo");
+    private final DueDeployments.Slot<String> other = new DueDeployments.Slot<>("other");
 
     private List<String> takenAt(long nowMicros) {
         List<String> taken = new ArrayList<>();
@@ -30,7 +30,7 @@ class DueTimesTest {
         assertThat(times.nextMicros()).isEqualTo(30);
         assertThat(takenAt(30)).containsExactly("echo");
         assertThat(takenAt(1_000)).isEmpty();
-        assertThat(times.nextMicros()).isEqualTo(DueTimes.NEVER);
+        assertThat(times.nextMicros()).isEqualTo(DueDeployments.NEVER);
     }
 
     /** A deployment with a nightly schedule alternates like this with each request. */
@@ -50,7 +50,7 @@ class DueTimesTest {
     @Test
     void forgetsAnOwnerThatIsNeverDue() {
         times.schedule(echo, 10);
-        times.schedule(echo, DueTimes.NEVER);
+        times.schedule(echo, DueDeployments.NEVER);
 
         assertThat(takenAt(10)).isEmpty();
         assertThat(times.size()).isZero();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the state of a replica changes with the phase that its host reports. */
-final class ReplicaLifeTest {
+final class FleetReplicaLifeTest {
 
     @ParameterizedTest(name = "{0} reported as {1} becomes {2}")
     @CsvSource({

@@ -38,7 +38,7 @@ class MetricsPathSimulationTest {
     void theControllersTotalsAreExactOnceTheFaultsAreOver() {
         long messages = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
-            SimulatedCluster cluster = new SimulatedCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
+            ReportingCluster cluster = new ReportingCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
             try {
                 cluster.runWithFaults();
                 cluster.becomeQuiet();
@@ -54,7 +54,7 @@ class MetricsPathSimulationTest {
     @Test
     void withoutCrashesTheControllersLoadIntegralsAreExact() {
         for (long seed = 0; seed < SEEDS / 4; seed++) {
-            SimulatedCluster cluster = new SimulatedCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
+            ReportingCluster cluster = new ReportingCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
             try {
                 cluster.withoutCrashes();
                 cluster.becomeQuiet();
@@ -74,7 +74,7 @@ class MetricsPathSimulationTest {
     @Test
     void afterALostAcknowledgementTheNextReportRepeatsTheLostRows() {
         // A request that was open only in the unacknowledged report must not stay open at the controller.
-        SimulatedCluster cluster = new SimulatedCluster(0, report -> {});
+        ReportingCluster cluster = new ReportingCluster(0, report -> {});
         cluster.loseOneAcknowledgementAroundAShortRequest();
         cluster.becomeQuiet();
         cluster.totalsEqualTheTruth();

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Processes, a channel with faults, and one controller after another, in virtual time by seed. */
-final class SimulatedCluster {
+final class ReportingCluster {
 
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
@@ -55,7 +55,7 @@ final class SimulatedCluster {
     private boolean faults;
     private boolean crashes = true;
 
-    SimulatedCluster(long seed, Consumer<MetricsReport> onSend) {
+    ReportingCluster(long seed, Consumer<MetricsReport> onSend) {
         this.random = new Random(seed);
         this.onSend = onSend;
         this.controller = new Controller(new Term(1, 1), new ClusterLoad((load, at) -> {}), new HashMap<>());

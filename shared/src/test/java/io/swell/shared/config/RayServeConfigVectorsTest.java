@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** {@code autoscaling} accepts and refuses the same configurations as Ray Serve's {@code autoscaling_config}. */
-final class RayServeVectorsTest {
+final class RayServeConfigVectorsTest {
 
     private static final Path VECTORS = Path.of("../../shared/vectors/ray-serve.json");
 

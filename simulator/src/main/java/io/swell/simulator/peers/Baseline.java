@@ -98,7 +98,7 @@ public enum Baseline {
         return Arrays.stream(values())
                 .filter(each -> each.title.equals(text))
                 .findFirst()
-                .map(Peer::new)
+                .map(PeerContender::new)
                 .orElseThrow(() -> new IllegalArgumentException("must be one of " + names()));
     }
 

@@ -15,9 +15,9 @@ import java.util.OptionalDouble;
  *
  * @param share target share of a replica's slots; empty for the baseline's default
  */
-record Peer(Baseline baseline, OptionalDouble share) implements Contender {
+record PeerContender(Baseline baseline, OptionalDouble share) implements Contender {
 
-    Peer(Baseline baseline) {
+    PeerContender(Baseline baseline) {
         this(baseline, OptionalDouble.empty());
     }
 
@@ -38,7 +38,7 @@ record Peer(Baseline baseline, OptionalDouble share) implements Contender {
     @Override
     public List<SetPoint> setPoints() {
         return SetPoint.SHARES.stream()
-                .map(value -> new SetPoint(value, new Peer(baseline, OptionalDouble.of(value))))
+                .map(value -> new SetPoint(value, new PeerContender(baseline, OptionalDouble.of(value))))
                 .toList();
     }
 }

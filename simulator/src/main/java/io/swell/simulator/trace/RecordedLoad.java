@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * requests and their use of slots. Within a sample requests arrive evenly at random, and service times are random with
  * the recorded mean, exponential unless a law is given.
  */
-final class RecordedLoad {
+public final class RecordedLoad {
 
     private final DeploymentId deployment;
     private final long startMillis;
@@ -21,7 +21,7 @@ final class RecordedLoad {
     private final ServiceMeans means;
 
     /** @param startMillis start of the trace, in milliseconds since 1970 */
-    RecordedLoad(DeploymentId deployment, long startMillis, List<RecordedSpan> spans) {
+    public RecordedLoad(DeploymentId deployment, long startMillis, List<RecordedSpan> spans) {
         this.deployment = deployment;
         this.startMillis = startMillis;
         this.spans = spans;
@@ -34,7 +34,7 @@ final class RecordedLoad {
      * @param law of service times; its mean, if it has one, replaces the recorded one
      * @throws BadInput if there is no request, or none ended and the law has no mean
      */
-    LoadedTrace trace(Optional<ServiceLaw> law, RequestLimit limit, RandomGenerator random) {
+    public LoadedTrace trace(Optional<ServiceLaw> law, RequestLimit limit, RandomGenerator random) {
         if (spans.stream().allMatch(span -> span.arrivals() == 0)) {
             throw BadInput.of("load", "must have a request of " + deployment, "none");
         }
@@ -62,7 +62,7 @@ final class RecordedLoad {
         }
         return law.isPresent()
                 ? law.get().draw(mean, random)
-                : Math.min(TraceCells.LONGEST_SERVICE, mean * random.nextExponential());
+                : Math.min(ServiceLaw.LONGEST_SERVICE, mean * random.nextExponential());
     }
 
     private double[] arrivals(RequestLimit limit, RandomGenerator random) {

@@ -11,9 +11,9 @@ import io.swell.shared.recording.LoadRow;
  * @param ends requests that ended at a replica, successful or not
  * @param busySeconds busy slots, over time
  */
-record RecordedSpan(double from, double to, long arrivals, long ends, double busySeconds) {
+public record RecordedSpan(double from, double to, long arrivals, long ends, double busySeconds) {
 
-    static RecordedSpan of(double from, double to, LoadRow row) {
+    public static RecordedSpan of(double from, double to, LoadRow row) {
         return new RecordedSpan(
                 from, to, row.arrivals(), row.completions() + row.failures(), row.runningMicros() / 1e6);
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param most requests of one trace
  */
-record RequestLimit(long most) {
+public record RequestLimit(long most) {
 
     /** Two numbers of the trace, one of its outcome, and room to sort them. */
     private static final long BYTES_PER_REQUEST = 32;
@@ -17,13 +17,13 @@ record RequestLimit(long most) {
     private static final long RESERVED = 32 << 20;
 
     /** The limit of this process. */
-    static RequestLimit ofProcess() {
+    public static RequestLimit ofProcess() {
         long free = Runtime.getRuntime().maxMemory() - RESERVED;
         return new RequestLimit(Math.max(0, Math.min(Integer.MAX_VALUE - 8, free / BYTES_PER_REQUEST)));
     }
 
-    /** @throws BadInput if there are more requests, or none */
-    void check(String source, long requests) {
+    /** Throws {@link BadInput} if there are more requests, or none. */
+    public void check(String source, long requests) {
         if (requests > most) {
             String rule = String.format(
                     Locale.ROOT,

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  */
 public final class ServiceLaw {
 
+    /** In seconds: a week and a half. */
+    public static final double LONGEST_SERVICE = 1e6;
+
     private static final String RULE =
             "must be lognormal:mean=TIME,cv=NUMBER, such as lognormal:mean=1s,cv=1, with a mean above 0 and a cv of at least 0;"
                     + " for recorded load lognormal:cv=NUMBER will do";
@@ -41,7 +44,7 @@ public final class ServiceLaw {
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(Double.parseDouble(matcher.group(1)) * unit(matcher.group(2)));
         double cv = Double.parseDouble(matcher.group(3));
-        boolean isMean = mean.isEmpty() || (mean.getAsDouble() > 0 && mean.getAsDouble() <= TraceCells.LONGEST_SERVICE);
+        boolean isMean = mean.isEmpty() || (mean.getAsDouble() > 0 && mean.getAsDouble() <= LONGEST_SERVICE);
         if (!(isMean && cv <= 1_000)) {
             throw new IllegalArgumentException(RULE);
         }
@@ -57,7 +60,7 @@ public final class ServiceLaw {
     }
 
     /** The mean, in seconds, if the law has one. */
-    OptionalDouble mean() {
+    public OptionalDouble mean() {
         return mean;
     }
 
@@ -69,6 +72,6 @@ public final class ServiceLaw {
     /** Draws a service time with that mean, both in seconds. */
     double draw(double meanSeconds, RandomGenerator random) {
         double mu = Math.log(meanSeconds) - variance / 2;
-        return Math.min(TraceCells.LONGEST_SERVICE, Math.exp(mu + Math.sqrt(variance) * random.nextGaussian()));
+        return Math.min(LONGEST_SERVICE, Math.exp(mu + Math.sqrt(variance) * random.nextGaussian()));
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Reads traces from tables, as spreadsheets, logs and monitoring write them, and from recorded load. No Akka. Read
- * {@link io.swell.simulator.trace.TraceFiles} first, then {@link io.swell.simulator.trace.TraceReader}.
- */
+/** Makes requests of counted load, such as a recording or the history of a controller. No Akka. */
 @NullMarked
 package io.swell.simulator.trace;
 

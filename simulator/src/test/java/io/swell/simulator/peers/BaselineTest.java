@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.ScaleEvent;
 import io.swell.simulator.SetPoint;
+import io.swell.simulator.TargetChange;
 import io.swell.simulator.Trace;
 import io.swell.simulator.Traces;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class BaselineTest {
     void rayServeScalesInItsThreeHundredAndFirstControlLoop() {
         Outcome outcome = Baseline.named("ray-serve").play(Traces.even(20, 6000, 1), CONDITIONS);
 
-        assertThat(outcome.events()).containsExactly(new ScaleEvent(40, 1, 192));
+        assertThat(outcome.events()).containsExactly(new TargetChange(40, 1, 192));
     }
 
     // the same load: 6 replicas after 2 s, and never fewer until the panic has been over for a minute
@@ -34,7 +34,7 @@ class BaselineTest {
     void knativeRemovesNoReplicasDuringAPanic() {
         Outcome outcome = Baseline.named("knative").play(Traces.even(20, 6000, 1), CONDITIONS);
 
-        assertThat(outcome.events().get(0)).isEqualTo(new ScaleEvent(2, 1, 6));
+        assertThat(outcome.events().get(0)).isEqualTo(new TargetChange(2, 1, 6));
         assertThat(outcome.events())
                 .filteredOn(event -> event.to() < event.from())
                 .allSatisfy(event -> assertThat(event.at()).isGreaterThan(62));
@@ -46,7 +46,7 @@ class BaselineTest {
         Outcome outcome = Baseline.named("hpa-external").play(Traces.even(20, 6000, 1), CONDITIONS);
 
         assertThat(outcome.events().subList(0, 3))
-                .containsExactly(new ScaleEvent(15, 1, 5), new ScaleEvent(30, 5, 10), new ScaleEvent(45, 10, 20));
+                .containsExactly(new TargetChange(15, 1, 5), new TargetChange(30, 5, 10), new TargetChange(45, 10, 20));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.ScaleEvent;
+import io.swell.simulator.TargetChange;
 import io.swell.simulator.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ class BaselineVectorsTest {
                 .isCloseTo(number(expected, "maxwait"), within(1e-6));
     }
 
-    private static List<String> events(List<ScaleEvent> events) {
+    private static List<String> events(List<TargetChange> events) {
         return events.stream()
                 .map(event -> event.at() + " s: " + event.from() + " -> " + event.to())
                 .toList();

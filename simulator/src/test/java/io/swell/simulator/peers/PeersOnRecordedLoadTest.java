@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RecordedLoadTest {
+class PeersOnRecordedLoadTest {
 
     /**
      * Compares a fixed size with the result of another simulator; {@link ReferenceSimulatorTest} compares the peers.

@@ -8,7 +8,7 @@ import io.swell.controller.decision.DecisionDryRun;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.ScaleEvent;
+import io.swell.simulator.TargetChange;
 import io.swell.simulator.Trace;
 import io.swell.simulator.Traces;
 import io.swell.simulator.Witness;
@@ -57,7 +57,7 @@ class SwellPolicyTest {
         Outcome outcome = policy.play(Traces.even(19, 19 * 120, 1), conditions(policy, 4));
 
         assertThat(outcome.events()).hasSize(1);
-        ScaleEvent event = outcome.events().get(0);
+        TargetChange event = outcome.events().get(0);
         assertThat(event.from()).isEqualTo(4);
         assertThat(event.to()).isEqualTo(10);
         assertThat(event.at()).isBetween(30.0, 32.0);
@@ -72,7 +72,7 @@ class SwellPolicyTest {
                 "schedule.office { cron = \"0 8 * * MON-FRI\", duration = 10h, zone = Europe/Berlin, min-replicas = 4 }");
         Trace trace = Traces.even(1, 120, 1).startingAt(start.toEpochMilli());
 
-        List<ScaleEvent> events = policy.play(trace, conditions(policy, 1)).events();
+        List<TargetChange> events = policy.play(trace, conditions(policy, 1)).events();
 
         assertThat(events).hasSize(changes).allMatch(event -> event.to() == 4 && event.at() >= 60 && event.at() < 61);
     }
@@ -86,11 +86,11 @@ class SwellPolicyTest {
         double[] arrivals = {0, 0, 0, 0, 0, 0, 60};
         double[] services = {60, 60, 60, 60, 60, 60, 60};
 
-        List<ScaleEvent> events =
+        List<TargetChange> events =
                 policy.play(Trace.of(arrivals, services), conditions(policy, 2)).events();
 
         DecisionDryRun dryRun = new DecisionDryRun(policy.deployment());
-        List<ScaleEvent> dry = new ArrayList<>();
+        List<TargetChange> dry = new ArrayList<>();
         int target = 2;
         for (int second = 0; second < 120; second++) {
             int before = target;
@@ -103,12 +103,12 @@ class SwellPolicyTest {
                             second == 0 ? OptionalInt.of(before) : OptionalInt.empty()))
                     .target();
             if (target != before) {
-                dry.add(new ScaleEvent(second, before, target));
+                dry.add(new TargetChange(second, before, target));
             }
         }
         assertThat(events)
-                .extracting(ScaleEvent::to)
-                .isEqualTo(dry.stream().map(ScaleEvent::to).toList());
+                .extracting(TargetChange::to)
+                .isEqualTo(dry.stream().map(TargetChange::to).toList());
         for (int i = 0; i < dry.size(); i++) {
             assertThat(events.get(i).at()).isCloseTo(dry.get(i).at(), within(1.0));
         }
@@ -121,7 +121,7 @@ class SwellPolicyTest {
 
         Outcome outcome = policy.play(load, conditions(policy, 0));
 
-        assertThat(outcome.events().get(0)).isEqualTo(new ScaleEvent(5.3, 0, 1));
+        assertThat(outcome.events().get(0)).isEqualTo(new TargetChange(5.3, 0, 1));
         assertThat(outcome.waitMax()).isCloseTo(10, within(1e-6));
     }
 
@@ -133,8 +133,8 @@ class SwellPolicyTest {
 
         Outcome outcome = policy.play(load, conditions(policy, 0));
 
-        List<ScaleEvent> events = outcome.events();
-        assertThat(events).extracting(ScaleEvent::to).containsExactly(1, 3, 1, 0, 1);
+        List<TargetChange> events = outcome.events();
+        assertThat(events).extracting(TargetChange::to).containsExactly(1, 3, 1, 0, 1);
         assertThat(events.get(3).at() - events.get(2).at()).isBetween(59.0, 62.0);
     }
 
@@ -152,10 +152,10 @@ class SwellPolicyTest {
                 new double[] {0.2, 1, 5, 10, 14.9, 15, 29, 30, 31, 33, 45, 59, 60, 61, 90, 300, 900, 7200}) {
             Trace load = Trace.of(new double[] {100, 86_400}, new double[] {service, 1});
 
-            List<ScaleEvent> events = policy.play(load, conditions(policy, 0)).events();
+            List<TargetChange> events = policy.play(load, conditions(policy, 0)).events();
 
             double ended = events.get(0).at() + 10 + service;
-            assertThat(events).as("%s s", service).extracting(ScaleEvent::to).startsWith(1, 0, 1);
+            assertThat(events).as("%s s", service).extracting(TargetChange::to).startsWith(1, 0, 1);
             assertThat(events.get(1).at() - ended).as("%s s", service).isBetween(0.0, within + 20);
         }
     }
@@ -207,7 +207,7 @@ class SwellPolicyTest {
             }
         });
 
-        ScaleEvent event = outcome.events().get(0);
+        TargetChange event = outcome.events().get(0);
         assertThat(told)
                 .singleElement()
                 .asString()

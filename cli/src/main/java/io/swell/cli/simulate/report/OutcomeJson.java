@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.ScaleEvent;
+import io.swell.simulator.TargetChange;
 import io.swell.simulator.frontier.Frontier;
 import io.swell.simulator.frontier.Standing;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class OutcomeJson {
                 .put("reversals", outcome.reversals())
                 .put("peakReplicas", outcome.peakReplicas());
         ArrayNode events = json.putArray("events");
-        for (ScaleEvent event : outcome.events()) {
+        for (TargetChange event : outcome.events()) {
             events.addArray().add(nanos(event.at())).add(event.from()).add(event.to());
         }
         report.bound().ifPresent(bound -> json.put("lowerBound", nanos(bound.replicaSeconds()))

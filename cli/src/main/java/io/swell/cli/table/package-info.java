@@ -1,0 +1,5 @@
+/** Reads traces from tables and recordings. Read {@link io.swell.cli.table.TraceFiles} first. */
+@NullMarked
+package io.swell.cli.table;
+
+import org.jspecify.annotations.NullMarked;
