@@ -47,7 +47,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
     <palantir.version>2.74.0</palantir.version>
     <!-- -DskipTests also leaves out what only checks the sources. -->
@@ -107,11 +106,6 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

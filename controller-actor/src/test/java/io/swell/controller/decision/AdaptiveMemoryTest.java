@@ -1,20 +1,18 @@
 package io.swell.controller.decision;
 
 import static io.swell.controller.decision.Declared.deployment;
+import static io.swell.testsupport.Seeds.between;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.load.RequestCounts;
+import io.swell.testsupport.Seeds;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
-import net.jqwik.api.Assume;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,26 +130,31 @@ class AdaptiveMemoryTest {
     }
 
     /** The counters of the next controller may be lower or higher than those of the old one. */
-    @Property(tries = 100)
-    void theNextControllerFollowsTheSameCandidate(
-            @ForAll long seed,
-            @ForAll @IntRange(min = YOUNG, max = 1_500) int failsOverAfter,
-            @ForAll @IntRange(min = -1_000_000, max = 1_000_000) int offset) {
-        SimulatedLoad simulated = new SimulatedLoad(seed);
-        Observer stays = observer(simulated, 0);
-        for (int i = 0; i < failsOverAfter; i++) {
-            simulated.advance();
-            stays.observe();
-        }
-        Optional<byte[]> learned = stays.learned();
-        Assume.that(learned.isPresent());
-        Observer successor = observer(simulated, offset);
-        assertThat(successor.restores(learned.orElseThrow())).isTrue();
-        successor.state.adopt(stays.state.target());
-        successor.observe();
+    @Test
+    void theNextControllerFollowsTheSameCandidate() {
+        Seeds.check(100, random -> {
+            long seed = random.nextLong();
+            int failsOverAfter = between(random, YOUNG, 1_500);
+            int offset = between(random, -1_000_000, 1_000_000);
+            SimulatedLoad simulated = new SimulatedLoad(seed);
+            Observer stays = observer(simulated, 0);
+            for (int i = 0; i < failsOverAfter; i++) {
+                simulated.advance();
+                stays.observe();
+            }
+            Optional<byte[]> learned = stays.learned();
+            while (learned.isEmpty()) {
+                simulated.advance();
+                learned = stays.observe().learned();
+            }
+            Observer successor = observer(simulated, offset);
+            assertThat(successor.restores(learned.orElseThrow())).isTrue();
+            successor.state.adopt(stays.state.target());
+            successor.observe();
 
-        assertThat(successor.state.target()).isEqualTo(stays.state.target());
-        assertThat(slots(successor)).isEqualTo(slots(stays));
+            assertThat(successor.state.target()).isEqualTo(stays.state.target());
+            assertThat(slots(successor)).isEqualTo(slots(stays));
+        });
     }
 
     /** As in "sized for 53 requests". */
