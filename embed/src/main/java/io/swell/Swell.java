@@ -124,6 +124,7 @@ public final class Swell implements Extension {
                 responseType,
                 settings.handle().requestTimeout());
         PayloadFormat.get(system).declare(requestType);
+        parts.handlers().noteHandle(id, requestType, responseType);
         CurrentReplica.actor().ifPresent(handle::restWith);
         return handle;
     }

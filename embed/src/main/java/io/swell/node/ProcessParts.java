@@ -186,7 +186,7 @@ public final class ProcessParts implements HandleRegistry {
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
         this.management = settings.management().enabled()
-                ? Optional.of(ManagementEndpoint.start(system, settings, controller))
+                ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
                 : Optional.empty();
     }
 

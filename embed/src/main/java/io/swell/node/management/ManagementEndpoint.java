@@ -12,13 +12,16 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.node.management.access.TokenFile;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.HandleCommand;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The HTTP endpoint of a process. It limits connections, the size of requests, and the time until the first request of
@@ -58,7 +61,10 @@ public final class ManagementEndpoint {
      * @throws io.swell.shared.config.InvalidConfiguration if the token file cannot be used
      */
     public static ManagementEndpoint start(
-            ActorSystem<?> system, SwellSettings process, ActorRef<ControllerCommand> controller) {
+            ActorSystem<?> system,
+            SwellSettings process,
+            ActorRef<ControllerCommand> controller,
+            Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
         ManagementSettings settings = process.management();
         ControllerClient client = new ControllerClient(system, controller, settings.controllerTimeout());
         List<ManagementPart.Answers> parts =
@@ -66,7 +72,8 @@ public final class ManagementEndpoint {
                         .map(part -> part.get().start(system, process, client))
                         .toList();
         AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
-        ManagementRoutes routes = new ManagementRoutes(system, settings, access, client, parts);
+        ManagementRoutes routes = new ManagementRoutes(
+                system, settings, access, client, new CallRoutes(system, process, client, newHandle), parts);
         Connections connections = new Connections(routes::answer);
         String host = settings.host().replaceAll("[\\[\\]]", "");
         CompletionStage<URI> url = Http.get(system)

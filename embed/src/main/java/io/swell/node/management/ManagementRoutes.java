@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * POST /deployments/NAME/scale    {"replicas": 8, "for": "30m", "reason": "sale"}
  * POST /deployments/NAME/pause    {"for": "30m", "reason": "sale"}
  * POST /deployments/NAME/resume   {"reason": "sale is over"}
+ * POST /deployments/NAME/call     {@link CallRoutes}
  * PUT, DELETE /deployments/NAME   {@link ChangeRoutes}
  * </pre>
  *
@@ -72,6 +73,7 @@ final class ManagementRoutes {
     private final LoginPage login;
     private final List<ManagementPart.Answers> parts;
     private final ChangeRoutes changes;
+    private final CallRoutes calls;
     private final String timeout;
 
     ManagementRoutes(
@@ -79,10 +81,12 @@ final class ManagementRoutes {
             ManagementSettings settings,
             AccessGuard access,
             ControllerClient controller,
+            CallRoutes calls,
             List<ManagementPart.Answers> parts) {
         this.system = system;
         this.controller = controller;
         this.parts = parts;
+        this.calls = calls;
         this.changes = new ChangeRoutes(system, controller);
         this.guard = new BrowserGuard(ManagementSettings.isLoopback(settings.host()) && !access.asksForTokens());
         this.access = access;
@@ -136,6 +140,11 @@ final class ManagementRoutes {
             return ChangeRoutes.isChange(request)
                     ? change(request, visitor, deployment)
                     : get(request, () -> deployment(deployment));
+        }
+        if (CallRoutes.PATHS.contains(path.get(3))) {
+            require(request, HttpMethods.POST);
+            requireOperator(request, visitor, deployment, path.get(3));
+            return calls.answer(request, visitor, deployment, path.get(3));
         }
         return path.get(3).equals("requests")
                 ? get(request, () -> requests(deployment))
@@ -228,7 +237,8 @@ final class ManagementRoutes {
     private static void requireOperator(HttpRequest request, Visitor visitor, Object deployment, String what) {
         if (!visitor.mayOrder()) {
             AuditLog.ordered(request, visitor, deployment, what, "", StatusCodes.FORBIDDEN);
-            throw new Refusal(StatusCodes.FORBIDDEN, visitor + " may not change anything; use an operator's token");
+            String action = CallRoutes.PATHS.contains(what) ? "call deployments" : "change anything";
+            throw new Refusal(StatusCodes.FORBIDDEN, visitor + " may not " + action + "; use an operator's token");
         }
     }
 
@@ -350,7 +360,7 @@ final class ManagementRoutes {
                 StatusCodes.NOT_FOUND,
                 BadInput.describe(
                         "path",
-                        "must be /deployments, /deployments/NAME or /deployments/NAME/ with requests, scale, pause or resume",
+                        "must be /deployments, /deployments/NAME or /deployments/NAME/ with requests, call, example, scale, pause or resume",
                         request.getUri().path()));
     }
 

@@ -1,10 +1,6 @@
 package io.swell.node.management;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -16,6 +12,7 @@ import io.swell.shared.protocol.OrderLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.Set;
@@ -34,15 +31,7 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
     private static final int DEEPEST = 8;
     private static final int LONGEST_REASON = 200;
 
-    private static final ObjectReader READER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(DEEPEST)
-                            .build())
-                    .build())
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build()
-            .reader();
+    private static final ObjectReader READER = new JsonMapper().reader();
 
     /**
      * Reads the body and adds the parameters of the URL.
@@ -55,14 +44,14 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
     static OrderBody read(String text, ObjectNode parameters, Set<String> known) {
         ObjectNode fields = text.isBlank() ? JsonNodeFactory.instance.objectNode() : object(text);
         List<String> problems = new ArrayList<>();
-        for (Entry<String, JsonNode> field : fields.properties()) {
+        for (Entry<String, JsonNode> field : entries(fields)) {
             if (!known.contains(field.getKey())) {
                 String rule = "is not known: fields are " + String.join(", ", new TreeSet<>(known));
                 problems.add(BadInput.describe(field.getKey(), rule, field.getValue()));
             }
         }
         boolean isMisspelt = !problems.isEmpty(); // then a missing field is probably the misspelt one
-        for (Entry<String, JsonNode> parameter : parameters.properties()) {
+        for (Entry<String, JsonNode> parameter : entries(parameters)) {
             if (fields.has(parameter.getKey())) {
                 problems.add(BadInput.describe(
                         parameter.getKey(),
@@ -83,16 +72,21 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
         return order;
     }
 
+    /** As {@code properties()}, which Jackson has only from version 2.15 on. */
+    private static List<Entry<String, JsonNode>> entries(ObjectNode object) {
+        List<Entry<String, JsonNode>> entries = new ArrayList<>();
+        object.fieldNames().forEachRemaining(name -> entries.add(Map.entry(name, object.get(name))));
+        return entries;
+    }
+
     private static ObjectNode object(String text) {
+        RequestBody.requireJson(text, DEEPEST, "must be one JSON object");
         try {
             if (READER.readTree(text) instanceof ObjectNode fields) {
                 return fields;
             }
         } catch (JsonProcessingException e) {
-            String place = e.getLocation() == null
-                    ? ""
-                    : " (wrong at character " + e.getLocation().getColumnNr() + ")";
-            throw Refusal.badRequest("body", "must be one JSON object" + place, text);
+            // refused below
         }
         throw Refusal.badRequest("body", "must be one JSON object", text);
     }

@@ -4,8 +4,14 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.scaladsl.model.EntityStreamSizeException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.input.BadInput;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,32 +24,74 @@ public final class RequestBody {
     static final int MOST_BYTES = 16 * 1_024;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     private RequestBody() {}
 
     /** Fails with a {@link Refusal} if the body is too large, too slow or incomplete. */
     public static CompletionStage<String> read(HttpRequest request, ActorSystem<?> system) {
-        if (request.entity().getContentLengthOption().orElse(0) > MOST_BYTES) {
+        return read(request, system, MOST_BYTES);
+    }
+
+    /** The same with another limit. */
+    public static CompletionStage<String> read(HttpRequest request, ActorSystem<?> system, int mostBytes) {
+        if (request.entity().getContentLengthOption().orElse(0) > mostBytes) {
             request.discardEntityBytes(system);
-            return CompletableFuture.failedFuture(tooLarge());
+            return CompletableFuture.failedFuture(tooLarge(mostBytes));
         }
         return request.entity()
+                .withSizeLimit(mostBytes)
                 .toStrict(TIMEOUT.toMillis(), system)
                 .thenApply(entity -> entity.getData().utf8String())
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(inWords(failure)));
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(inWords(failure, mostBytes)));
     }
 
-    private static Refusal tooLarge() {
+    /**
+     * Checks that a body is one JSON value without duplicate fields. The depth is counted here, since Jackson has a limit only from
+     * version 2.15 on.
+     *
+     * @param rule as the refusal names it
+     * @throws Refusal if it is not
+     */
+    static void requireJson(String text, int deepest, String rule) {
+        try (JsonParser parser = JSON.createParser(text)) {
+            int depth = 0;
+            int values = 0;
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token.isStructStart() && ++depth > deepest) {
+                    throw Refusal.badRequest("body", rule + " (at most " + deepest + " levels)", text);
+                }
+                if (token.isStructEnd()) {
+                    depth--;
+                }
+                if (depth == 0) {
+                    values++;
+                }
+            }
+            if (values != 1) {
+                throw Refusal.badRequest("body", rule, text);
+            }
+        } catch (IOException e) {
+            String place = e instanceof JsonProcessingException wrong && wrong.getLocation() != null
+                    ? " (wrong at character " + (wrong.getLocation().getCharOffset() + 1) + ")"
+                    : "";
+            throw Refusal.badRequest("body", rule + place, text);
+        }
+    }
+
+    private static Refusal tooLarge(int mostBytes) {
         return new Refusal(
                 StatusCodes.CONTENT_TOO_LARGE,
-                BadInput.describe("body", "must have at most " + MOST_BYTES + " bytes", "more"));
+                BadInput.describe("body", "must have at most " + mostBytes + " bytes", "more"));
     }
 
-    private static Refusal inWords(Throwable failure) {
+    private static Refusal inWords(Throwable failure, int mostBytes) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof EntityStreamSizeException) {
-            return tooLarge();
+            return tooLarge(mostBytes);
         }
         return cause instanceof TimeoutException
                 ? new Refusal(

@@ -87,6 +87,15 @@ class EndpointAccessTest {
         assertThat(order.error()).isEqualTo("viewer:board may not change anything; use an operator's token");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"call", "example"})
+    void aViewerMayNotCall(String path) throws Exception {
+        Answer call = node.send(bearer(VIEWER, "/deployments/echo/" + path).POST(BodyPublishers.ofString("1")));
+
+        assertThat(call.status()).isEqualTo(403);
+        assertThat(call.error()).isEqualTo("viewer:board may not call deployments; use an operator's token");
+    }
+
     @Test
     void everyOrderIsLoggedOnceWithoutItsToken() throws Exception {
         // The answer means that a controller runs.

@@ -2,7 +2,9 @@ package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
 import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.protocol.JsonCall;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,14 +24,16 @@ final class GuardedHandler {
     private final ActorRef<?> replica;
     private final RequestHandler<Object, Object> handler;
     private final CallingThread thread;
+    private final JsonCalls jsonCalls;
     private boolean stopCalled;
 
     /** A request of the wrong class fails with a {@code ClassCastException}. */
     @SuppressWarnings("unchecked")
-    GuardedHandler(ActorRef<?> replica, RequestHandler<?, ?> handler, CallingThread thread) {
+    GuardedHandler(ActorRef<?> replica, RequestHandler<?, ?> handler, CallingThread thread, JsonCalls jsonCalls) {
         this.replica = replica;
         this.handler = (RequestHandler<Object, Object>) handler;
         this.thread = thread;
+        this.jsonCalls = jsonCalls;
     }
 
     /** Name of the handler's class. The JVM gives lambdas a name that says no more than which class contains them. */
@@ -45,9 +49,15 @@ final class GuardedHandler {
 
     CompletableFuture<Outcome> handle(Callable<Object> request, ActiveRequest context) {
         CompletableFuture<Outcome> outcome =
-                guard("handle", () -> context.step().within(() -> handler.handle(request.call(), context)));
+                guard("handle", () -> context.step().within(() -> answer(request.call(), context)));
         context.step().endsWith(outcome, GuardedHandler::problem);
         return outcome;
+    }
+
+    private @Nullable CompletionStage<?> answer(Object request, RequestContext context) throws Exception {
+        return request instanceof JsonCall call
+                ? jsonCalls.answer(call, handler, context)
+                : handler.handle(request, context);
     }
 
     private static @Nullable String problem(Outcome outcome) {

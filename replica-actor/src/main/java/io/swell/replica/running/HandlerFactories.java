@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class HandlerFactories {
 
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
+    private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
     private final ClassLoader classLoader;
 
     /** @param classLoader for the configured classes */
@@ -61,6 +63,32 @@ public final class HandlerFactories {
     public HandlerFactories register(DeploymentId deployment, RequestHandlerFactory factory) {
         registered.put(deployment, factory);
         return this;
+    }
+
+    /** Notes the types of a handle in this process. They are used for a registered handler that declares none, such as a lambda. */
+    public void noteHandle(DeploymentId deployment, Class<?> request, Class<?> response) {
+        if (registered.containsKey(deployment) && request != Object.class) {
+            typesOfHandles
+                    .computeIfAbsent(deployment, id -> ConcurrentHashMap.newKeySet())
+                    .add(new HandlerTypes(request, response));
+        }
+    }
+
+    /** The types that the handler declares, or else its factory, or else all its handles in this process. */
+    Optional<HandlerTypes> typesOf(DeploymentId deployment, String handlerClass, RequestHandler<?, ?> handler) {
+        Set<HandlerTypes> ofHandles = typesOfHandles.getOrDefault(deployment, Set.of());
+        return HandlerTypes.of(handler.getClass())
+                .or(() -> factoryClass(deployment, handlerClass).flatMap(HandlerTypes::ofFactory))
+                .or(() -> ofHandles.size() == 1 ? ofHandles.stream().findAny() : Optional.empty());
+    }
+
+    private Optional<Class<?>> factoryClass(DeploymentId deployment, String handlerClass) {
+        RequestHandlerFactory factory = registered.get(deployment);
+        try {
+            return Optional.of(factory != null ? factory.getClass() : classLoader.loadClass(handlerClass.strip()));
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -121,7 +121,10 @@ public final class ReplicaActor {
                         gauge.thread()
                                 .call(() ->
                                         CurrentReplica.call(self, () -> factories.create(spec.handler(), userContext))),
-                        gauge.thread());
+                        gauge.thread(),
+                        new JsonCalls(
+                                context.getSystem(),
+                                created -> factories.typesOf(replica.deployment(), spec.handler(), created)));
                 return new ReplicaActor(context, timers, replica, spec, handler, host, gauge, failedStarts, log)
                         .start(userContext);
             } catch (HandlerUnusableException e) {

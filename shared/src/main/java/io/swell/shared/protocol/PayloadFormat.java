@@ -15,6 +15,7 @@ import akka.serialization.jackson.JacksonSerializer;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -86,8 +87,17 @@ public final class PayloadFormat implements Extension {
     private PayloadFormat(ExtendedActorSystem system) {
         this.system = system;
         this.serialization = SerializationExtension.get(system);
-        this.mapper = JacksonObjectMapperProvider.get(system)
-                .create("swell-payload", Optional.of(new CBORFactory()))
+        this.mapper = mapperOfFields(new CBORFactory())
+                .setDefaultTyping(classes.typing()
+                        .init(JsonTypeInfo.Id.CUSTOM, classes)
+                        .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));
+        classes.add(JsonCall.class);
+    }
+
+    /** A new mapper that reads and writes the fields of the application's objects. */
+    ObjectMapper mapperOfFields(JsonFactory format) {
+        return JacksonObjectMapperProvider.get(system)
+                .create("swell-payload", Optional.of(format))
                 .registerModule(
                         new SimpleModule("swell-payload") {
                             private static final long serialVersionUID = 1L;
@@ -103,10 +113,7 @@ public final class PayloadFormat implements Extension {
                 .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
                 .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                .setPolymorphicTypeValidator(classes.validator())
-                .setDefaultTyping(classes.typing()
-                        .init(JsonTypeInfo.Id.CUSTOM, classes)
-                        .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));
+                .setPolymorphicTypeValidator(classes.validator());
     }
 
     public static PayloadFormat get(ClassicActorSystemProvider system) {
@@ -250,7 +257,7 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Refs to actors and streams are encoded and decoded with their actor system. */
-    private <T> T attempt(String what, Callable<T> action) throws NotSerializableException {
+    <T> T attempt(String what, Callable<T> action) throws NotSerializableException {
         try {
             return Serialization$.MODULE$.withTransportInformation(system, () -> {
                 try {

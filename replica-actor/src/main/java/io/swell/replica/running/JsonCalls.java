@@ -1,0 +1,72 @@
+package io.swell.replica.running;
+
+import akka.actor.typed.ActorSystem;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.PayloadJson;
+import java.io.NotSerializableException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Answers {@link JsonCall}s with a handler, which gets and returns its own types as in any other call. */
+final class JsonCalls {
+
+    private final ActorSystem<?> system;
+    private final Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf;
+
+    JsonCalls(ActorSystem<?> system, Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf) {
+        this.system = system;
+        this.typesOf = typesOf;
+    }
+
+    /** Passes on a stage or response that is null, so that it fails as in other calls. */
+    @Nullable
+    CompletionStage<?> answer(JsonCall call, RequestHandler<Object, Object> handler, RequestContext context)
+            throws Exception {
+        HandlerTypes types = typesOf.apply(handler).orElse(null);
+        if (types == null) {
+            // No guess: a request of the wrong class would end a handler's actor, and the replica with it.
+            return refuse(
+                    "the handler does not declare the type of its requests; write it as a class that implements"
+                            + " RequestHandler<MyRequest, MyResponse>, or declare that as the result of create in a factory class");
+        }
+        PayloadJson json = PayloadJson.get(system);
+        if (call.equals(JsonCall.EXAMPLES)) {
+            ObjectNode examples = JsonNodeFactory.instance.objectNode();
+            examples.set("request", json.example(types.request()));
+            examples.set("response", json.example(types.response()));
+            return CompletableFuture.completedFuture(new JsonCall.Reply(examples.toString(), ""));
+        }
+        Object request;
+        try {
+            request = json.read(call.request(), types.request());
+        } catch (BadInput e) {
+            return refuse(Failures.message(e));
+        }
+        CompletionStage<Object> answer = handler.handle(request, context);
+        return answer == null
+                ? null
+                : answer.thenApply(response -> response == null ? null : reply(json, response, types));
+    }
+
+    private static JsonCall.Reply reply(PayloadJson json, Object response, HandlerTypes types) {
+        try {
+            return new JsonCall.Reply(json.write(response, types.response()), "");
+        } catch (NotSerializableException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** An answer and not a failure: an operator's typing error must not count against a canary. */
+    private static CompletionStage<JsonCall.Reply> refuse(String why) {
+        return CompletableFuture.completedFuture(new JsonCall.Reply("", why));
+    }
+}
