@@ -41,12 +41,14 @@ public final class Joining {
     }
 
     /**
-     * Refuses seed nodes that could never admit this node.
+     * Refuses seed nodes that could never admit this node, and jars or settings for the wrong one of Akka and Pekko.
      *
      * @param name of this node's actor system
      * @throws InvalidConfiguration if all of them have another one
      */
     public static void requireSeedsNamed(String name, Config config) {
+        Toolkit.requireOneBuild(Joining.class.getClassLoader());
+        Toolkit.requireOwnSettings(config);
         List<String> seeds = config.getStringList("akka.cluster.seed-nodes");
         if (!seeds.isEmpty()
                 && seeds.stream()
@@ -84,6 +86,7 @@ public final class Joining {
                                         "This node is in no cluster after {} s, so it runs no replicas and answers no calls: {}",
                                         delay.toSeconds(),
                                         reason(system));
+                                Toolkit.reportOtherSeeds(system);
                             }
                         },
                         system.executionContext());
@@ -94,8 +97,8 @@ public final class Joining {
             return "no node of akka.cluster.seed-nodes has admitted it";
         }
         return hasDiscovery(system)
-                ? "discovery has found neither a cluster nor enough nodes to form one; set the level of the logger"
-                        + " akka.management to INFO to see what it finds"
+                ? "discovery has found neither a cluster nor enough nodes to form one; set the level of the"
+                        + " logger akka.management to INFO to see what it finds"
                 : "set akka.cluster.seed-nodes, join a cluster in the program, or set swell.cluster.join-itself = true to run"
                         + " this node alone on a loopback address";
     }

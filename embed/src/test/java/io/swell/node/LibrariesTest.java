@@ -28,7 +28,7 @@ class LibrariesTest {
                 }))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageMatching(
-                        "the class path has Akka 2\\.8\\.5, Jackson 2[.0-9]+ and Scala 2\\.13[.0-9]+, with .*")
+                        "the class path has Akka [.0-9]+, Jackson 2[.0-9]+ and Scala 2\\.13[.0-9]+, with .*")
                 .hasMessageContaining("io.swell:swell-bom");
     }
 }

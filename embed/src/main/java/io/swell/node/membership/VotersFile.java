@@ -48,7 +48,8 @@ final class VotersFile {
             int last = lines.size() - 1;
             if (last > 0 && lines.get(0).equals(TITLE) && lines.get(last).equals(END)) {
                 return lines.subList(1, last).stream()
-                        .map(AddressFromURIString::parse)
+                        // The state folder may have moved between Akka and Pekko.
+                        .map(line -> AddressFromURIString.parse(line.replaceFirst("^\\w+:", "akka:")))
                         .collect(Collectors.toSet());
             }
             LOG.warn("Ignored an incomplete file: the members of this node's last cluster. file={}", file);

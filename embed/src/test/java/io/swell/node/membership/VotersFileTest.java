@@ -37,6 +37,14 @@ class VotersFileTest {
     }
 
     @Test
+    void readsAddressesOfAkkaAndPekko() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("voters"), "swell-voters 1\nakka://swell@node1:25520\npekko://swell@node2:25520\nend\n");
+
+        assertThat(new VotersFile(file).read()).isEqualTo(Set.of(ONE, OTHER));
+    }
+
+    @Test
     void knowsNoMembersIfTheFileIsMissingOrCannotBeRead() throws IOException {
         Path file = folder.resolve("node-25520.voters");
         assertThat(new VotersFile(file).read()).isEmpty();
