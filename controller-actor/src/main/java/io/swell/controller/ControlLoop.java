@@ -7,8 +7,7 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt;
-import io.swell.controller.saved.PolicyMemory;
-import io.swell.controller.saved.TargetMemory;
+import io.swell.controller.saved.SavedTexts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
@@ -29,8 +28,7 @@ public final class ControlLoop {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final Deployer deployer;
-    private final TargetMemory memory;
-    private final PolicyMemory policies;
+    private final SavedTexts memory;
     private final RoutePublisher routes;
     private final PayloadChannel channel;
     private final LongSupplier wallMillis;
@@ -39,8 +37,7 @@ public final class ControlLoop {
     ControlLoop(
             ControllerState state,
             Deployer deployer,
-            TargetMemory memory,
-            PolicyMemory policies,
+            SavedTexts memory,
             RoutePublisher routes,
             PayloadChannel channel,
             LongSupplier wallMillis,
@@ -51,7 +48,6 @@ public final class ControlLoop {
         this.fleet = state.fleet();
         this.deployer = deployer;
         this.memory = memory;
-        this.policies = policies;
         this.routes = routes;
         this.wallMillis = wallMillis;
         this.log = log;
@@ -75,8 +71,8 @@ public final class ControlLoop {
         if (fleet.isComplete()) {
             deployer.adoptOnce(nowMicros);
             decide(nowMicros);
-            memory.write();
-            autoscaler.takePolicyStates(nowMicros).forEach(policies::write);
+            memory.writeTargets();
+            autoscaler.takePolicyStates(nowMicros).forEach(memory::save);
         }
         fleet.plan(nowMicros).forEach(this::order);
         fleet.takeQuestions().forEach(this::ask);

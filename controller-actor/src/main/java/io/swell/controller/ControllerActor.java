@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.ClusterWatch.HostsFound;
 import io.swell.controller.ClusterWatch.ProcessGone;
 import io.swell.controller.ClusterWatch.ProcessJoined;
@@ -27,14 +26,10 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.TickSchedule;
 import io.swell.controller.routes.RoutingBook;
-import io.swell.controller.saved.AppliedMemory;
-import io.swell.controller.saved.PolicyMemory;
-import io.swell.controller.saved.PolicyRecall;
 import io.swell.controller.saved.Recall;
-import io.swell.controller.saved.SavedStateWatch;
-import io.swell.controller.saved.TargetMemory;
-import io.swell.controller.saved.TargetRecall;
+import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.TermAcquisition;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
@@ -58,16 +53,18 @@ import io.swell.shared.protocol.OrderAnswer;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
  * The controller: {@link Autoscaler} decides targets, {@link ReplicaFleet} plans how to reach them, {@link RoutingBook}
  * knows which process must be told of changed routes.
  *
- * <p>Only targets and the state of policies are saved, by {@link TargetMemory} and {@link PolicyMemory}. If the
+ * <p>Only targets, applied configurations and states of policies are saved, as {@link SavedTexts}. If the
  * controller dies, its successor takes a higher term, receives the full state of every host and process, adopts the
  * saved targets or the running replicas, whichever is more, and does not downscale before it has watched all load for a
  * look-back period. Orders and updates that were under way are either visible by then or repeated. A controller that
@@ -89,8 +86,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final SilenceWatch silence;
     private final Deployer deployer;
     private final ControlLoop loop;
-    private final AppliedMemory applied;
-    private final PolicyMemory policies;
+    private final SavedTexts saved;
     private final DeploymentChanges changes;
     private final CanaryTrials trials;
     private final HistoryWriter history;
@@ -108,7 +104,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         return create(settings, nanoTime, System::currentTimeMillis, random);
     }
 
-    /** @param wallMillis milliseconds since 1970 */
+    /** The same with a clock for the time of day, in milliseconds since 1970. */
     public static Behavior<ControllerCommand> create(
             SwellSettings settings, LongSupplier nanoTime, LongSupplier wallMillis, RandomGenerator random) {
         return create(Term.NONE, settings, nanoTime, wallMillis, random);
@@ -120,58 +116,38 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             LongSupplier nanoTime,
             LongSupplier wallMillis,
             RandomGenerator random) {
-        Replicator.ReadConsistency nodes = heard.equals(Term.NONE) ? Recall.FROM_MAJORITY : Recall.FROM_ALL;
         return TermAcquisition.then(
                 heard,
-                term -> TargetRecall.then(
-                        term,
-                        nodes,
-                        targets -> AppliedMemory.recall(term, nodes, recalled -> {
-                            AppliedDeployments deployments = new AppliedDeployments(
-                                    settings.deployments(),
-                                    recalled.deployments(),
-                                    recalled.reportInterval()
-                                            .filter(kept -> !ChangeJudge.isTooLong(
-                                                    kept, settings.controller().reportExpiry()))
-                                            .orElse(settings.metricsPusher().interval()));
-                            return PolicyRecall.then(
-                                    term,
-                                    deployments.deployed(),
-                                    nodes,
-                                    states -> Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-                                        TargetMemory memory = new TargetMemory(context.getSystem(), term, targets);
-                                        PolicyMemory policies = new PolicyMemory(context.getSystem(), term, states);
-                                        AppliedMemory applied = new AppliedMemory(context, term, recalled);
-                                        return new ControllerActor(
-                                                context,
-                                                timers,
-                                                term,
-                                                deployments,
-                                                applied,
-                                                memory,
-                                                policies,
-                                                settings,
-                                                nanoTime,
-                                                wallMillis,
-                                                random);
-                                    })));
-                        })));
+                term -> Behaviors.setup(context -> {
+                    SavedTexts saved = new SavedTexts(context.getSystem(), term);
+                    Recall recall = new Recall(context, saved, !heard.equals(Term.NONE));
+                    Supplier<Behavior<ControllerCommand>> deploy = () -> {
+                        Duration interval = saved.reportInterval()
+                                .filter(kept -> !ChangeJudge.isTooLong(
+                                        kept, settings.controller().reportExpiry()))
+                                .orElse(settings.metricsPusher().interval());
+                        AppliedDeployments deployments =
+                                new AppliedDeployments(settings.deployments(), saved.applied(), interval);
+                        return recall.policies(
+                                deployments.deployed(),
+                                () -> Behaviors.withTimers(timers -> new ControllerActor(
+                                        context, timers, deployments, saved, settings, nanoTime, wallMillis, random)));
+                    };
+                    return recall.shards(Kind.TARGET, () -> recall.shards(Kind.APPLIED, deploy));
+                }));
     }
 
     private ControllerActor(
             ActorContext<ControllerCommand> context,
             TimerScheduler<ControllerCommand> timers,
-            Term term,
             AppliedDeployments deployments,
-            AppliedMemory applied,
-            TargetMemory memory,
-            PolicyMemory policies,
+            SavedTexts saved,
             SwellSettings settings,
             LongSupplier nanoTime,
             LongSupplier wallMillis,
             RandomGenerator random) {
         super(context);
-        this.term = term;
+        this.term = saved.term();
         this.settings = settings;
         this.nanoTime = nanoTime;
         this.wallMillis = wallMillis;
@@ -192,21 +168,13 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.hostIntake = new HostIntake(state, membership);
         this.silence = new SilenceWatch(state, settings.controller().reportExpiry(), context.getLog());
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
-        this.deployer = new Deployer(state, memory, policies, routes, wallMillis, context.getLog());
+        this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());
         this.loop = new ControlLoop(
-                state,
-                deployer,
-                memory,
-                policies,
-                routes,
-                PayloadChannel.get(context.getSystem()),
-                wallMillis,
-                context.getLog());
+                state, deployer, saved, routes, PayloadChannel.get(context.getSystem()), wallMillis, context.getLog());
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
-        this.applied = applied;
-        this.policies = policies;
-        this.changes = new DeploymentChanges(context, state, deployments, applied, deployer, wallMillis);
-        this.trials = new CanaryTrials(context, state, deployments, applied, deployer, wallMillis);
+        this.saved = saved;
+        this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, wallMillis);
+        this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
         this.history =
                 new HistoryWriter(context.getSystem(), state, wallMillis.getAsLong() * 1_000 - nowMicros, nowMicros);
         this.shortages = new ShortageLog(state.fleet(), context.getLog(), nowMicros);
@@ -218,7 +186,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         for (ProcessJoined present : ClusterWatch.begin(context)) {
             membership.joined(present, false);
         }
-        SavedStateWatch.begin(context, deployments.deployed());
+        Recall.watch(context, deployments.deployed());
         ControllerLog.recalled(context.getLog(), deployments.overFile(), deployments.unusable());
         deployer.deployAll(nowMicros);
         trials.update();
@@ -265,10 +233,8 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(CanaryTrials.Check.class, check -> settleIf(trials.check(nowMicros())))
                 .onMessage(SetReportInterval.class, this::onSetReportInterval)
                 .onMessage(CanaryCounts.class, this::onCanaryCounts)
-                .onMessage(AppliedMemory.Kept.class, this::onKept)
-                .onMessage(SavedStateWatch.TargetsChanged.class, this::onTargetsChanged)
-                .onMessage(SavedStateWatch.AppliedChanged.class, this::onAppliedChanged)
-                .onMessage(SavedStateWatch.PolicyChanged.class, this::onPolicyChanged)
+                .onMessage(DeploymentChanges.Kept.class, this::onKept)
+                .onMessage(Recall.Changed.class, this::onSavedChanged)
                 .onMessage(ProcessJoined.class, this::onProcessJoined)
                 .onMessage(ProcessGone.class, this::onProcessGone)
                 .onMessage(ReachabilityChanged.class, this::onReachabilityChanged)
@@ -288,23 +254,14 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         return beginAgain(heard);
     }
 
-    private Behavior<ControllerCommand> onTargetsChanged(SavedStateWatch.TargetsChanged changed) {
-        List<String> newer = deployer.readNew(changed.entries(), nowMicros());
-        return newer.isEmpty() ? this : readAgain("targets or manual orders", newer);
-    }
-
-    private Behavior<ControllerCommand> onAppliedChanged(SavedStateWatch.AppliedChanged changed) {
-        List<String> newer = applied.unread(changed.entries());
-        return newer.isEmpty() ? this : readAgain("applied configurations", newer);
-    }
-
-    private Behavior<ControllerCommand> onPolicyChanged(SavedStateWatch.PolicyChanged changed) {
-        List<String> newer = policies.unread(changed.entries());
-        return newer.isEmpty() ? this : readAgain("states of policies", newer);
-    }
-
-    private Behavior<ControllerCommand> readAgain(String what, List<String> newer) {
-        ControllerLog.newerState(getContext().getLog(), what, newer);
+    private Behavior<ControllerCommand> onSavedChanged(Recall.Changed changed) {
+        List<String> newer = changed.kind() == Kind.TARGET
+                ? deployer.readNew(changed.entries(), nowMicros())
+                : saved.readNew(changed.kind(), changed.entries());
+        if (newer.isEmpty()) {
+            return this;
+        }
+        ControllerLog.newerState(getContext().getLog(), changed.kind().inWords(), newer);
         return beginAgain(term);
     }
 
@@ -411,7 +368,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         return this;
     }
 
-    private Behavior<ControllerCommand> onKept(AppliedMemory.Kept kept) {
+    private Behavior<ControllerCommand> onKept(DeploymentChanges.Kept kept) {
         changes.kept(kept);
         return this;
     }

@@ -33,25 +33,21 @@ public final class ControllerLog {
         log.warn("Cannot take over as controller yet; trying again. why={}", why);
     }
 
-    public static void targetsNotConfirmed(Logger log, int shards) {
-        log.warn(
-                "Could not read targets from a majority of the controller nodes; using the copy of this node. shards={}",
-                shards);
-    }
-
-    public static void appliedNotConfirmed(Logger log, int shards) {
-        log.warn(
-                "Could not read applied configurations from a majority of the controller nodes; using the copy of this node. shards={}",
-                shards);
-    }
-
-    /** @param what they are, such as targets */
-    public static void unreadable(Logger log, String what, List<String> names) {
-        log.warn(
-                "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
-                what,
-                names.size(),
-                first(names));
+    /** Warns of problems with saved texts, if there were any. */
+    public static void read(Logger log, String what, int notConfirmed, List<String> unreadable) {
+        if (notConfirmed > 0) {
+            log.warn(
+                    "Could not read {} from a majority of the controller nodes; using the copy of this node. maps={}",
+                    what,
+                    notConfirmed);
+        }
+        if (!unreadable.isEmpty()) {
+            log.warn(
+                    "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
+                    what,
+                    unreadable.size(),
+                    first(unreadable));
+        }
     }
 
     static void recalled(Logger log, List<DeploymentId> overFile, List<DeploymentId> unusable) {
@@ -94,12 +90,6 @@ public final class ControllerLog {
                 answer.outcome(),
                 version,
                 answer.differences().stream().map(Difference::key).toList());
-    }
-
-    public static void policyStatesNotConfirmed(Logger log, int deployments) {
-        log.warn(
-                "Could not read the state of policies from a majority of the controller nodes; using the copy of this node. deployments={}",
-                deployments);
     }
 
     /** After a change of defaults these may be all deployments. */

@@ -5,8 +5,6 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
 import io.swell.controller.ControllerLog;
 import io.swell.controller.ControllerState;
-import io.swell.controller.deploy.applied.AppliedDeployment;
-import io.swell.controller.deploy.applied.AppliedDeployment.Canary;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.CanaryVerdict;
 import io.swell.controller.deploy.applied.CanaryVerdict.State;
@@ -15,7 +13,9 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;
 import io.swell.controller.routes.RoutingBook;
-import io.swell.controller.saved.AppliedMemory;
+import io.swell.controller.saved.AppliedDeployment;
+import io.swell.controller.saved.AppliedDeployment.Canary;
+import io.swell.controller.saved.SavedTexts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -46,7 +46,7 @@ public final class CanaryTrials {
     private final ActorContext<ControllerCommand> context;
     private final Term term;
     private final AppliedDeployments deployments;
-    private final AppliedMemory memory;
+    private final SavedTexts memory;
     private final Deployer deployer;
     private final DeployedSpecs specs;
     private final ReplicaFleet fleet;
@@ -70,7 +70,7 @@ public final class CanaryTrials {
             ActorContext<ControllerCommand> context,
             ControllerState state,
             AppliedDeployments deployments,
-            AppliedMemory memory,
+            SavedTexts memory,
             Deployer deployer,
             LongSupplier wallMillis) {
         this.context = context;
@@ -161,7 +161,7 @@ public final class CanaryTrials {
         AppliedDeployment applied = deployments.endTrial(id, passed, verdict.why(), term, wallMillis.getAsLong());
         ControllerLog.trialEnded(context.getLog(), id, passed, verdict.why());
         deployer.deploy(deployments.config(id), applied.status(), nowMicros);
-        memory.keep(id, applied);
+        memory.save(id, applied);
     }
 
     /** Runs the trial's share of all replicas. */

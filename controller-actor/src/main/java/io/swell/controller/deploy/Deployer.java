@@ -9,8 +9,8 @@ import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.saved.GrantedTarget;
-import io.swell.controller.saved.PolicyMemory;
-import io.swell.controller.saved.TargetMemory;
+import io.swell.controller.saved.SavedTexts;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -36,8 +36,7 @@ public final class Deployer {
 
     private final Term term;
     private final DeployedSpecs specs;
-    private final TargetMemory memory;
-    private final PolicyMemory policies;
+    private final SavedTexts memory;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final RoutePublisher routes;
@@ -46,16 +45,10 @@ public final class Deployer {
     private boolean adopted;
 
     public Deployer(
-            ControllerState state,
-            TargetMemory memory,
-            PolicyMemory policies,
-            RoutePublisher routes,
-            LongSupplier wallMillis,
-            Logger log) {
+            ControllerState state, SavedTexts memory, RoutePublisher routes, LongSupplier wallMillis, Logger log) {
         this.term = state.term();
         this.specs = state.specs();
         this.memory = memory;
-        this.policies = policies;
         this.autoscaler = state.autoscaler();
         this.fleet = state.fleet();
         this.routes = routes;
@@ -68,7 +61,7 @@ public final class Deployer {
         List<DeploymentId> notRestored = new ArrayList<>();
         for (DeploymentConfig config : specs.all()) {
             autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), nowMicros);
-            memory.remembered(config.id()).ifPresent(saved -> {
+            memory.target(config.id()).ifPresent(saved -> {
                 autoscaler.adopt(config.id(), saved.target());
                 autoscaler.order(config.id(), saved.order(), nowMicros);
             });
@@ -89,7 +82,7 @@ public final class Deployer {
 
     /** Whether the deployment's policy continues from its saved state, if there is one. */
     private boolean isRestored(DeploymentConfig config, long nowMicros) {
-        return policies.remembered(config)
+        return memory.policyState(config)
                 .map(state -> autoscaler.of(config.id()).restore(state, nowMicros))
                 .orElse(true);
     }
@@ -105,7 +98,7 @@ public final class Deployer {
         }
         adopted = true;
         for (DeploymentConfig config : specs.all()) {
-            Optional<GrantedTarget> saved = memory.remembered(config.id());
+            Optional<GrantedTarget> saved = memory.target(config.id());
             boolean recommendsOnly = config.autoscaling().overlays().recommendOnly();
             int observed = saved.isPresent() && recommendsOnly ? 0 : fleet.observedTarget(config.id());
             if (term.number() > 1 && (saved.isPresent() || observed > 0)) {
@@ -115,7 +108,7 @@ public final class Deployer {
             grant(config.id(), autoscaler.target(config.id()), nowMicros);
             routes.changed(config.id());
         }
-        memory.keepOnly(specs.ids());
+        memory.keepTargetsOf(specs.ids());
     }
 
     /**
@@ -125,20 +118,22 @@ public final class Deployer {
      */
     public List<String> readNew(Map<String, String> entries, long nowMicros) {
         List<String> newer = new ArrayList<>();
-        memory.readNew(entries).forEach((id, entry) -> {
+        for (String name : memory.readNew(Kind.TARGET, entries)) {
+            DeploymentId id = new DeploymentId(name);
             if (specs.config(id) == null) {
-                return; // if it was added, its configuration is new too
+                continue; // if it was added, its configuration is new too
             }
+            GrantedTarget entry = memory.target(id).orElseThrow();
             ScalingOrder order = autoscaler.of(id).order(nowMicros);
             int target = autoscaler.target(id);
             if (entry.target() > target || !Objects.equals(order, entry.orderAt(wallMillis.getAsLong()))) {
-                newer.add(id.name());
+                newer.add(name);
             } else {
-                memory.note(id, target, order);
+                memory.noteTarget(id, target, order);
             }
-        });
+        }
         if (adopted) {
-            memory.write();
+            memory.writeTargets();
         }
         return newer;
     }
@@ -165,7 +160,7 @@ public final class Deployer {
             int target = autoscaler.target(id);
             fleet.setTarget(id, target);
             // later than what another node may have saved for a removed deployment of this name
-            memory.noteCommand(id, target, autoscaler.of(id).order(nowMicros), wallMillis.getAsLong());
+            memory.noteTarget(id, target, autoscaler.of(id).order(nowMicros), wallMillis.getAsLong());
         }
         routes.changed(id);
     }
@@ -176,7 +171,6 @@ public final class Deployer {
         autoscaler.withdraw(deployment);
         fleet.remove(deployment);
         memory.forget(deployment);
-        policies.forget(deployment);
         shareAgain(deployment);
         routes.changed(deployment);
     }
@@ -195,7 +189,7 @@ public final class Deployer {
     /** Sets a deployment's target: its replicas are started or drained accordingly, and the target is saved. */
     public void grant(DeploymentId deployment, int target, long nowMicros) {
         fleet.setTarget(deployment, target);
-        memory.note(deployment, target, autoscaler.of(deployment).order(nowMicros));
+        memory.noteTarget(deployment, target, autoscaler.of(deployment).order(nowMicros));
     }
 
     /** Takes an operator's command. */
@@ -205,7 +199,7 @@ public final class Deployer {
         ScalingOrder order = command.at(nowMillis, autoscaler.target(deployment));
         ControllerLog.ordered(log, deployment, order);
         autoscaler.order(deployment, order, nowMicros);
-        memory.noteCommand(deployment, autoscaler.target(deployment), order, nowMillis);
+        memory.noteTarget(deployment, autoscaler.target(deployment), order, nowMillis);
     }
 
     /** Why a command for the deployment is refused; empty if it is not. */

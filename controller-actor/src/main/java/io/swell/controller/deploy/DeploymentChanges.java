@@ -1,21 +1,24 @@
 package io.swell.controller.deploy;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.swell.controller.ControllerLog;
 import io.swell.controller.ControllerState;
 import io.swell.controller.HostBook;
-import io.swell.controller.deploy.applied.AppliedDeployment;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.ReportPace;
-import io.swell.controller.saved.AppliedMemory;
+import io.swell.controller.saved.AppliedDeployment;
+import io.swell.controller.saved.SavedTexts;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ChangeAnswer.Outcome;
+import io.swell.shared.protocol.ChangeAnswer.Storage;
 import io.swell.shared.protocol.ChangeAnswer.UnableNode;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
@@ -35,6 +38,9 @@ import java.util.function.Predicate;
  */
 public final class DeploymentChanges {
 
+    /** Of one shard. A larger one would exceed Artery's frame of 256 KiB and be lost. */
+    private static final int MOST_CHARACTERS = 100 * 1_024;
+
     private final ActorContext<ControllerCommand> context;
     private final Term term;
     private final ReplicaFleet fleet;
@@ -42,7 +48,7 @@ public final class DeploymentChanges {
     private final ReportPace pace;
     private final AppliedDeployments deployments;
     private final ChangeJudge judge;
-    private final AppliedMemory memory;
+    private final SavedTexts memory;
     private final Deployer deployer;
     private final LongSupplier wallMillis;
     private final HandlerQuestions questions;
@@ -54,6 +60,10 @@ public final class DeploymentChanges {
     /** The change no longer waits for hosts that have not answered. */
     public record AnswersOverdue(ChangeDeployment change) implements ControllerCommand.Local {}
 
+    /** A majority has saved the change, or has not answered in time. */
+    public record Kept(ActorRef<ChangeAnswer> replyTo, ChangeAnswer answer, boolean byMajority)
+            implements ControllerCommand.Local {}
+
     /** Time to ask hosts again that have not answered. */
     public enum AskAgain implements ControllerCommand.Local {
         INSTANCE
@@ -63,7 +73,7 @@ public final class DeploymentChanges {
             ActorContext<ControllerCommand> context,
             ControllerState state,
             AppliedDeployments deployments,
-            AppliedMemory memory,
+            SavedTexts memory,
             Deployer deployer,
             LongSupplier wallMillis) {
         this.context = context;
@@ -115,7 +125,7 @@ public final class DeploymentChanges {
         if (objection.isEmpty() && !change.dryRun() && !change.interval().equals(before)) {
             deployments.reportEvery(change.interval());
             pace.setInterval(change.interval(), nowMicros);
-            memory.keep(change.interval(), wallMillis.getAsLong());
+            memory.save(change.interval(), wallMillis.getAsLong());
             ControllerLog.reportsEvery(context.getLog(), change.interval());
         }
         change.replyTo().tell(new IntervalAnswer(before, objection));
@@ -158,8 +168,8 @@ public final class DeploymentChanges {
         boolean isTried = change.canaryShare() > 0 && verdict.canBeTried();
         double share = isTried ? change.canaryShare() : 0;
         long untilMillis = nowMillis + change.canaryMillis();
-        ChangeAnswer answer = memory.withStorage(
-                verdict.answer(), deployments, deployments.preview(verdict, share, untilMillis, term, nowMillis));
+        ChangeAnswer answer =
+                withStorage(verdict.answer(), deployments.preview(verdict, share, untilMillis, term, nowMillis));
         if (change.dryRun() || !answer.wasTaken()) {
             change.replyTo().tell(answer);
             return false;
@@ -174,13 +184,36 @@ public final class DeploymentChanges {
                             config -> deployer.deploy(config, applied.status(), nowMicros),
                             () -> deployer.withdraw(id));
         }
-        memory.keep(id, applied, change.replyTo(), answer.at(applied.version()));
-        deployments.forgetRemoved().ifPresent(memory::forget);
+        memory.save(
+                id,
+                applied,
+                context,
+                byMajority -> new Kept(change.replyTo(), answer.at(applied.version()), byMajority));
+        deployments.forgetRemoved().ifPresent(memory::forgetRemoval);
         return true;
     }
 
+    /**
+     * Adds the room that a change takes to its answer, or refuses the change if its shard has too little. Removals are never refused.
+     *
+     * @param entry that the change would save
+     */
+    private ChangeAnswer withStorage(ChangeAnswer answer, AppliedDeployment entry) {
+        DeploymentId changed = answer.deployment();
+        int shard = Kind.APPLIED.shard(changed.name());
+        int before = deployments.characters(changed::equals);
+        int others =
+                deployments.characters(other -> !other.equals(changed) && Kind.APPLIED.shard(other.name()) == shard);
+        Storage storage = new Storage(shard, entry.text().length() - before, MOST_CHARACTERS - others - before);
+        return storage.added() > storage.free() && entry.configuration().isPresent()
+                ? answer.refused(changed + " needs " + storage.added() + " characters where " + storage.free() + " of "
+                        + MOST_CHARACTERS + " are free for applied configurations; put large texts of handler-config"
+                        + " into files")
+                : answer.with(storage);
+    }
+
     /** Answers the operator. */
-    public void kept(AppliedMemory.Kept kept) {
+    public void kept(Kept kept) {
         deployments.saved(kept.answer().deployment(), kept.byMajority());
         kept.replyTo().tell(kept.byMajority() ? kept.answer() : kept.answer().notKept());
     }

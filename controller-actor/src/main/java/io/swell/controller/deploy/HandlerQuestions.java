@@ -28,7 +28,7 @@ final class HandlerQuestions {
     /** The question is repeated after this time without an answer. */
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
-    /** For a minute. A host of an older version never answers; then it counts as having the handler. */
+    /** For a minute. A host that has not answered by then counts as having the handler. */
     static final int MOST_REPEATS = 30;
 
     /** Most handlers in one message, which is then well below Artery's frame. */

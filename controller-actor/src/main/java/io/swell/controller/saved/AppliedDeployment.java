@@ -1,4 +1,4 @@
-package io.swell.controller.deploy.applied;
+package io.swell.controller.saved;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

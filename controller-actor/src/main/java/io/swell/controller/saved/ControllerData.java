@@ -15,12 +15,9 @@ import akka.cluster.typed.Cluster;
 import io.swell.controller.ControllerSingleton;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.protocol.ControllerCommand;
-import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a controller saves for the next one: maps of texts in Distributed Data, replicated to each process that may host
@@ -76,28 +73,6 @@ public final class ControllerData implements Extension {
     /** The copy on this node's disk; empty if no state is saved. */
     Optional<SavedState> saved() {
         return saved;
-    }
-
-    /**
-     * Whether a controller may replace a text: there is none, or it has written or read it. Another one is a later change that
-     * reached this node a moment ago. Neither this controller nor its successors can use a text that cannot be read, such as
-     * that of a later version.
-     *
-     * @param termOf the controller that saved it
-     * @param own term of the controller that writes
-     * @param read the entry of another controller that this one has read; null for none
-     */
-    static <T> boolean mayReplace(
-            @Nullable String text, Function<String, T> parse, Function<T, Term> termOf, Term own, @Nullable T read) {
-        try {
-            if (text == null) {
-                return true;
-            }
-            T saved = parse.apply(text);
-            return termOf.apply(saved).equals(own) || saved.equals(read);
-        } catch (IllegalArgumentException e) {
-            return true;
-        }
     }
 
     /** Sends the replicator's answers to the actor as its own messages. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target and the term of the controller that set it, as {@link TargetMemory} saves it: text such as {@code 3:-17:6},
+ * A target and the term of the controller that set it, as {@link SavedTexts} saves it: text such as {@code 3:-17:6},
  * that is term number, holder and target. A manual order follows, such as {@code :scale:6:1900000000000}: kind,
  * replicas and end.
  *

@@ -1,125 +1,163 @@
 package io.swell.controller.saved;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import io.swell.controller.ControllerLog;
-import io.swell.shared.id.DeploymentId;
+import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Reads maps of texts from Distributed Data while a controller starts.
+ * Reads the {@link SavedTexts} while a controller starts, and then tells it of changes.
  *
- * <p>If not all nodes answer that are asked for a map, a majority is; if none answers, it is read from this process alone. Other messages to the controller are dropped
- * meanwhile: senders repeat what is not answered.
+ * <p>If not all nodes answer that are asked for a map, a majority is; if none answers, it is read from this process alone.
+ * Other messages to the controller are dropped meanwhile: senders repeat what is not answered.
  */
 public final class Recall {
 
-    /** All maps are read at once, and may have some megabytes together. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /** All maps of a kind are read at once, and may have some megabytes together. */
+    private static final Replicator.ReadConsistency FROM_MAJORITY = new Replicator.ReadMajority(Duration.ofSeconds(4));
 
-    public static final Replicator.ReadConsistency FROM_MAJORITY = new Replicator.ReadMajority(TIMEOUT);
+    private static final Replicator.ReadConsistency FROM_ALL = new Replicator.ReadAll(Duration.ofSeconds(2));
 
-    /** After another node has brought newer entries: it may not be among the majority. */
-    public static final Replicator.ReadConsistency FROM_ALL = new Replicator.ReadAll(Duration.ofSeconds(2));
+    /** A map has changed; these are all its entries. */
+    public record Changed(Kind kind, Map<String, String> entries) implements ControllerCommand.Local {}
 
     private record Read(
-            Key<LWWMap<String, String>> key,
-            Replicator.ReadConsistency nodes,
-            Replicator.GetResponse<LWWMap<String, String>> response)
+            String key, Replicator.ReadConsistency nodes, Replicator.GetResponse<LWWMap<String, String>> response)
             implements ControllerCommand.Local {}
 
-    /** Continues with the texts that were read. */
-    @FunctionalInterface
-    interface Next {
-        /**
-         * The behavior that follows.
-         *
-         * @param texts of all maps
-         * @param notConfirmed number of maps that were read from this process alone
-         */
-        Behavior<ControllerCommand> apply(Map<String, String> texts, int notConfirmed);
-    }
-
     private final ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator;
-    private final Next next;
-    private final Map<Key<LWWMap<String, String>>, Replicator.ReadConsistency> reads;
-    private final Set<Key<LWWMap<String, String>>> awaited;
-    private final Map<String, String> texts = new HashMap<>();
+    private final SavedTexts saved;
+    private final Replicator.ReadConsistency nodes;
+    private final Logger log;
+    private final Set<String> awaited = new HashSet<>();
+    private final List<String> unreadable = new ArrayList<>();
     private int notConfirmed;
 
-    /** @param reads the keys, at least one, and from where each is read */
     Recall(
             ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator,
-            Map<Key<LWWMap<String, String>>, Replicator.ReadConsistency> reads,
-            Next next) {
+            SavedTexts saved,
+            boolean asksAll,
+            Logger log) {
         this.replicator = replicator;
-        this.reads = Map.copyOf(reads);
-        this.awaited = new HashSet<>(reads.keySet());
-        this.next = next;
+        this.saved = saved;
+        this.nodes = asksAll ? FROM_ALL : FROM_MAJORITY;
+        this.log = log;
     }
 
     /**
-     * Reads texts of deployments. One that cannot be read, such as that of a later version, is left out with a warning.
+     * Reads nothing yet.
      *
-     * @param what the texts are, for the log
+     * @param asksAll after another node has brought newer entries: it may not be among the majority
      */
-    static <T> Map<DeploymentId, T> parse(
-            Map<String, String> texts, Function<String, T> parse, String what, Logger log) {
-        Map<DeploymentId, T> entries = new HashMap<>();
-        List<String> unreadable = new ArrayList<>();
-        texts.forEach((name, text) -> {
-            try {
-                entries.put(new DeploymentId(name), parse.apply(text));
-            } catch (IllegalArgumentException e) {
-                unreadable.add(name);
+    public Recall(ActorContext<ControllerCommand> context, SavedTexts saved, boolean asksAll) {
+        this(ControllerData.adapter(context), saved, asksAll, context.getLog());
+    }
+
+    /** Reads all shards of targets or of applied configurations, and continues with {@code next}. */
+    public Behavior<ControllerCommand> shards(Kind kind, Supplier<Behavior<ControllerCommand>> next) {
+        kind.keys().forEach(key -> read(key, nodes));
+        return await(kind, next);
+    }
+
+    /** Reads the states of these deployments' policies, and continues with {@code next}. */
+    public Behavior<ControllerCommand> policies(
+            Collection<DeploymentConfig> deployed, Supplier<Behavior<ControllerCommand>> next) {
+        withState(deployed)
+                .forEach((key, policy) -> read(key, SavedTexts.isBuiltIn(policy) ? Replicator.readLocal() : nodes));
+        return await(Kind.POLICY, next);
+    }
+
+    /** Names of the policies that have a state, by the key of its map. */
+    private static Map<String, String> withState(Collection<DeploymentConfig> deployed) {
+        return deployed.stream()
+                .filter(config ->
+                        AutoscalingPolicy.remembers(config.autoscaling().policy()))
+                .collect(Collectors.toMap(config -> Kind.POLICY.key(config.id().name()), config -> config.autoscaling()
+                        .policy()));
+    }
+
+    /** The first controller of a cluster has nothing to read. */
+    private void read(String key, Replicator.ReadConsistency from) {
+        if (saved.term().number() > 1) {
+            awaited.add(key);
+            replicator.askGet(
+                    ask -> new Replicator.Get<>(LWWMapKey.create(key), from, ask),
+                    response -> new Read(key, from, response));
+        }
+    }
+
+    private Behavior<ControllerCommand> await(Kind kind, Supplier<Behavior<ControllerCommand>> next) {
+        if (awaited.isEmpty()) {
+            ControllerLog.read(log, kind.inWords(), notConfirmed, List.copyOf(unreadable));
+            notConfirmed = 0;
+            unreadable.clear();
+            return next.get();
+        }
+        return Behaviors.receiveMessage(message -> {
+            if (message instanceof Read answer && awaited.remove(answer.key())) {
+                take(kind, answer);
             }
+            return await(kind, next);
         });
-        if (!unreadable.isEmpty()) {
-            ControllerLog.unreadable(log, what, unreadable);
-        }
-        return entries;
     }
 
-    Behavior<ControllerCommand> begin() {
-        reads.forEach(this::read);
-        return Behaviors.receive(ControllerCommand.class)
-                .onMessage(Read.class, this::onRead)
-                .onAnyMessage(dropped -> Behaviors.same())
-                .build();
+    private void take(Kind kind, Read answer) {
+        if (answer.response() instanceof Replicator.GetSuccess<LWWMap<String, String>> success) {
+            saved.readNew(kind, success.dataValue().getEntries(), unreadable::add);
+        } else if (answer.response() instanceof Replicator.GetFailure) {
+            boolean askedAll = answer.nodes().equals(FROM_ALL);
+            notConfirmed += askedAll ? 0 : 1;
+            read(answer.key(), askedAll ? FROM_MAJORITY : Replicator.readLocal());
+        }
     }
 
-    private void read(Key<LWWMap<String, String>> key, Replicator.ReadConsistency consistency) {
-        replicator.askGet(
-                ask -> new Replicator.Get<>(key, consistency, ask), response -> new Read(key, consistency, response));
+    /**
+     * Sends the controller a {@link TermAcquisition.Heard} or a {@link Changed} for each map, and whenever one changes. A node
+     * that joins may bring newer entries: after a stop of all nodes the first one to start may have old state, and a
+     * controller may have begun while no majority answered. A newer state of a built-in policy is not worth a new start.
+     */
+    public static void watch(ActorContext<ControllerCommand> context, Collection<DeploymentConfig> deployed) {
+        // One adapter for all keys: an actor has one for each class of messages.
+        @SuppressWarnings("unchecked")
+        var type = (Class<Replicator.SubscribeResponse<LWWMap<String, String>>>)
+                (Class<?>) Replicator.SubscribeResponse.class;
+        var changes = context.messageAdapter(type, Recall::message);
+        Map<String, String> custom = new HashMap<>(withState(deployed));
+        custom.values().removeIf(SavedTexts::isBuiltIn);
+        ControllerData data = ControllerData.get(context.getSystem());
+        Stream.of(List.of(TermAcquisition.KEY.id()), Kind.APPLIED.keys(), Kind.TARGET.keys(), custom.keySet())
+                .flatMap(Collection::stream)
+                .forEach(key -> data.replicator().tell(new Replicator.Subscribe<>(LWWMapKey.create(key), changes)));
     }
 
-    private Behavior<ControllerCommand> onRead(Read message) {
-        if (message.response() instanceof Replicator.GetFailure) {
-            if (message.nodes().equals(FROM_ALL)) {
-                read(message.key(), FROM_MAJORITY);
-            } else {
-                notConfirmed++;
-                read(message.key(), Replicator.readLocal());
-            }
-            return Behaviors.same();
-        }
-        if (message.response() instanceof Replicator.GetSuccess<LWWMap<String, String>> success) {
-            texts.putAll(success.get(message.key()).getEntries());
-        }
-        awaited.remove(message.key());
-        return awaited.isEmpty() ? next.apply(texts, notConfirmed) : Behaviors.same();
+    private static ControllerCommand message(Replicator.SubscribeResponse<LWWMap<String, String>> response) {
+        Kind kind = Kind.of(response.key().id());
+        LWWMap<String, String> map = response instanceof Replicator.Changed<LWWMap<String, String>> changed
+                ? changed.dataValue()
+                : LWWMap.create();
+        return kind == Kind.TERM
+                ? new TermAcquisition.Heard(TermAcquisition.latest(map).orElse(Term.NONE))
+                : new Changed(kind, map.getEntries());
     }
 }

@@ -7,7 +7,6 @@ import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.SelfUniqueAddress;
 import io.swell.controller.saved.file.SavedEntry;
 import io.swell.controller.saved.file.SavedEntry.Kind;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,8 +75,10 @@ final class StateStore extends AbstractActorWithTimers {
         for (SavedEntry entry : saved.read()) {
             try {
                 long time = timeOf(entry);
-                kept.compute(keyOf(entry), (key, map) -> (map == null ? LWWMap.<String, String>create() : map)
-                        .put(self, entry.name(), entry.text(), (before, text) -> time));
+                kept.compute(
+                        entry.kind().key(entry.name()),
+                        (key, map) -> (map == null ? LWWMap.<String, String>create() : map)
+                                .put(self, entry.name(), entry.text(), (before, text) -> time));
             } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 unusable.add(entry);
             }
@@ -153,7 +154,7 @@ final class StateStore extends AbstractActorWithTimers {
     }
 
     private static Stream<SavedEntry> entries(String key, LWWMap<String, String> map) {
-        Kind kind = kindOf(key);
+        Kind kind = Kind.of(key);
         return CollectionConverters.asJava(map.underlying().entries()).entrySet().stream()
                 .map(entry -> new SavedEntry(
                         kind,
@@ -162,26 +163,8 @@ final class StateStore extends AbstractActorWithTimers {
                         entry.getValue().value()));
     }
 
-    private static Kind kindOf(String key) {
-        if (key.equals(TermAcquisition.KEY.id())) {
-            return Kind.TERM;
-        }
-        if (key.startsWith(AppliedMemory.PREFIX)) {
-            return Kind.APPLIED;
-        }
-        return key.startsWith(PolicyMemory.PREFIX) ? Kind.POLICY : Kind.TARGET;
-    }
-
+    /** A term from disk outranks one with the same number that was taken since. */
     private static long timeOf(SavedEntry entry) {
-        return entry.kind() == Kind.TERM ? TermAcquisition.timeOfKept(entry.text()) : entry.time();
-    }
-
-    private static String keyOf(SavedEntry entry) {
-        return switch (entry.kind()) {
-            case TERM -> TermAcquisition.KEY.id();
-            case TARGET -> TargetMemory.key(TargetMemory.shardOf(entry.name())).id();
-            case APPLIED -> AppliedMemory.key(entry.name()).id();
-            case POLICY -> PolicyMemory.key(new DeploymentId(entry.name())).id();
-        };
+        return entry.kind() == Kind.TERM ? TermAcquisition.parse(entry.text()).number() : entry.time();
     }
 }

@@ -11,6 +11,7 @@ import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import io.swell.controller.ControllerActor;
 import io.swell.controller.ControllerLog;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.function.Function;
  */
 public final class TermAcquisition {
 
-    static final Key<LWWMap<String, String>> KEY = LWWMapKey.create("swell-controller-term");
+    static final Key<LWWMap<String, String>> KEY = LWWMapKey.create(Kind.TERM.key(""));
 
     /**
      * Key of the only entry: text such as {@code 3:-17}, that is number and holder. Of two entries, the one with the
@@ -51,7 +52,7 @@ public final class TermAcquisition {
 
     private static final Duration RETRY = Duration.ofMillis(500);
 
-    /** Numbers stay below this, since they are a part of the times of targets; nodes of the first version make them a part of the times of entries. */
+    /** Numbers stay below this: nodes of the first version make them a part of the times of entries. */
     private static final long LIMIT = 1L << 31;
 
     /** The latest term has changed. */
@@ -148,11 +149,6 @@ public final class TermAcquisition {
         return latest.put(self, ENTRY, text, (before, its) -> number - 1);
     }
 
-    /** The time of an entry that was kept on disk. */
-    static long timeOfKept(String text) {
-        return parse(text).number();
-    }
-
     private Behavior<ControllerCommand> onConfirmed(Confirmed message) {
         if (message.response() instanceof Replicator.GetSuccess<LWWMap<String, String>> success) {
             Optional<Term> own = latest(success.get(KEY))
@@ -169,7 +165,7 @@ public final class TermAcquisition {
         return Optional.ofNullable(data.getEntries().get(ENTRY)).map(TermAcquisition::parse);
     }
 
-    private static Term parse(String text) {
+    static Term parse(String text) {
         int colon = text.indexOf(':');
         return new Term(Long.parseLong(text.substring(0, colon)), Long.parseLong(text.substring(colon + 1)));
     }

@@ -1,4 +1,7 @@
-/** State that survives a fail-over or a stop of all nodes: terms, targets, policies and configurations. */
+/**
+ * State that survives a fail-over or a stop of all nodes: terms, targets, policies and configurations. Read {@link
+ * io.swell.controller.saved.SavedTexts} first.
+ */
 @NullMarked
 package io.swell.controller.saved;
 

@@ -8,11 +8,11 @@ import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.ControllerFixture;
-import io.swell.controller.saved.AppliedMemory;
 import io.swell.controller.saved.ControllerData;
-import io.swell.controller.saved.PolicyMemory;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ChangeAnswer.Outcome;
@@ -179,7 +179,7 @@ class DeploymentChangesTest {
 
     private void notSaved(ChangeAnswer change) {
         TestProbe<ChangeAnswer> operator = cluster.kit.createTestProbe(ChangeAnswer.class);
-        controller.tell(new AppliedMemory.Kept(operator.getRef(), change, false));
+        controller.tell(new DeploymentChanges.Kept(operator.getRef(), change, false));
         assertThat(operator.receiveMessage().outcome()).isEqualTo(Outcome.NOT_YET);
     }
 
@@ -229,7 +229,10 @@ class DeploymentChangesTest {
 
         ControllerData.get(cluster.kit.system())
                 .replicator()
-                .tell(new Replicator.Get<>(PolicyMemory.key(ECHO), Replicator.readLocal(), reader.getRef()));
+                .tell(new Replicator.Get<>(
+                        LWWMapKey.<String, String>create(Kind.POLICY.key(ECHO.name())),
+                        Replicator.readLocal(),
+                        reader.getRef()));
         assertThat(reader.receiveMessage()).isInstanceOf(Replicator.NotFound.class);
     }
 
@@ -238,7 +241,7 @@ class DeploymentChangesTest {
         ControllerData data = ControllerData.get(cluster.kit.system());
         data.replicator()
                 .tell(new Replicator.Update<>(
-                        AppliedMemory.key("some.setting"),
+                        LWWMapKey.<String, String>create(Kind.APPLIED.key("some.setting")),
                         LWWMap.empty(),
                         Replicator.writeLocal(),
                         saved.getRef(),

@@ -4,14 +4,11 @@ import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import io.swell.controller.ControllerFixture;
 import io.swell.controller.decision.PolicyState;
-import io.swell.shared.config.SwellSettings;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
@@ -23,8 +20,6 @@ import io.swell.shared.protocol.PackedLoad;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,32 +69,15 @@ class LearnedMemoryTest {
                     .manager()
                     .tell(Join.create(
                             Cluster.get(cluster.kit.system()).selfMember().address()));
-            new PolicyMemory(cluster.kit.system(), new Term(2, 1), Map.of())
-                    .write(new PolicyState(ECHO, "adaptive", learned));
+            new SavedTexts(cluster.kit.system(), new Term(2, 1)).save(new PolicyState(ECHO, "adaptive", learned));
 
             other.createTestProbe().awaitAssert(Duration.ofSeconds(20), () -> {
-                assertThat(recalled(other)).containsExactly(learned);
+                assertThat(TargetRecallTest.recalledState(other)).containsExactly(learned);
                 return null;
             });
         } finally {
             other.shutdownTestKit();
         }
-    }
-
-    /** The learned state that a controller in this process would start with; empty if there is none. */
-    private static byte[] recalled(ActorTestKit process) {
-        TestProbe<Optional<KeptState>> probe = process.createTestProbe();
-        process.spawn(PolicyRecall.then(
-                new Term(9, 9),
-                SwellSettings.fromConfig(process.system().settings().config()).deployments(),
-                Recall.FROM_MAJORITY,
-                states -> {
-                    probe.getRef().tell(Optional.ofNullable(states.get(ECHO)));
-                    return Behaviors.empty();
-                }));
-        return probe.receiveMessage(Duration.ofSeconds(20))
-                .map(KeptState::state)
-                .orElse(new byte[0]);
     }
 
     /**

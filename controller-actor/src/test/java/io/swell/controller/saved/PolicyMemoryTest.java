@@ -7,23 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.ControllerFixture;
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.RememberingPolicy;
 import io.swell.controller.decision.PolicyState;
-import io.swell.shared.config.SwellSettings;
-import io.swell.shared.id.DeploymentId;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -152,7 +150,7 @@ class PolicyMemoryTest {
         ControllerData.get(cluster.kit.system())
                 .replicator()
                 .tell(new Replicator.Update<>(
-                        PolicyMemory.key(ECHO),
+                        LWWMapKey.<String, String>create(Kind.POLICY.key(ECHO.name())),
                         LWWMap.empty(),
                         Replicator.writeLocal(),
                         probe.getRef(),
@@ -161,30 +159,16 @@ class PolicyMemoryTest {
     }
 
     private void write(Term term, String state) {
-        new PolicyMemory(cluster.kit.system(), term, Map.of())
-                .write(new PolicyState(ECHO, DIARY, state.getBytes(StandardCharsets.US_ASCII)));
+        new SavedTexts(cluster.kit.system(), term)
+                .save(new PolicyState(ECHO, DIARY, state.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private void forget(Term term) {
-        new PolicyMemory(cluster.kit.system(), term, Map.of()).forget(ECHO);
+        new SavedTexts(cluster.kit.system(), term).forget(ECHO);
     }
 
     /** The state that a controller of a later term would start with; empty if there is none. */
     private String recalled() {
-        TestProbe<Object> probe = cluster.kit.createTestProbe(Object.class);
-        cluster.kit.spawn(PolicyRecall.then(
-                new Term(9, 9),
-                SwellSettings.fromConfig(cluster.kit.system().settings().config())
-                        .deployments(),
-                Recall.FROM_MAJORITY,
-                states -> {
-                    probe.getRef().tell(states);
-                    return Behaviors.empty();
-                }));
-        @SuppressWarnings("unchecked") // the actor sends nothing else
-        Map<DeploymentId, KeptState> states =
-                (Map<DeploymentId, KeptState>) probe.receiveMessage(Duration.ofSeconds(20));
-        KeptState kept = states.get(ECHO);
-        return kept == null ? "" : new String(kept.state(), StandardCharsets.US_ASCII);
+        return new String(TargetRecallTest.recalledState(cluster.kit), StandardCharsets.US_ASCII);
     }
 }

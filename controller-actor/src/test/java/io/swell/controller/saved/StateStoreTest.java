@@ -9,10 +9,10 @@ import akka.actor.typed.ActorRef;
 import akka.cluster.UniqueAddress;
 import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.ControllerFixture;
-import io.swell.controller.deploy.applied.AppliedDeployment;
 import io.swell.controller.saved.file.EntryTime;
 import io.swell.controller.saved.file.SavedEntry;
 import io.swell.controller.saved.file.SavedEntry.Kind;
@@ -77,12 +77,17 @@ class StateStoreTest {
 
             put(
                     cluster,
-                    TargetMemory.key(TargetMemory.shardOf("echo")),
+                    LWWMapKey.<String, String>create(Kind.TARGET.key("echo")),
                     "echo",
                     number + ":7:3:scale:3:" + Long.MAX_VALUE,
                     (number << 32) + 1);
             String kept = number + ":7"; // the same number, which another node has taken and kept
-            put(cluster, TermAcquisition.KEY, "controller", kept, TermAcquisition.timeOfKept(kept));
+            put(
+                    cluster,
+                    TermAcquisition.KEY,
+                    "controller",
+                    kept,
+                    TermAcquisition.parse(kept).number());
 
             assertThat(cluster.expectHost(IntroduceController.class).term().number())
                     .isGreaterThan(number);
@@ -121,7 +126,7 @@ class StateStoreTest {
             LoggingTestKit.info("Another node has newer").expect(cluster.kit.system(), () -> {
                 put(
                         cluster,
-                        TargetMemory.key(TargetMemory.shardOf("echo")),
+                        LWWMapKey.<String, String>create(Kind.TARGET.key("echo")),
                         "echo",
                         "5:7:1:scale:1:" + Long.MAX_VALUE,
                         EntryTime.ofCommand(0, yesterday + 1));
@@ -141,7 +146,12 @@ class StateStoreTest {
                     AppliedStatus.Trial.NONE,
                     "");
             LoggingTestKit.info("Another node has newer applied configurations").expect(cluster.kit.system(), () -> {
-                put(cluster, AppliedMemory.key("echo"), "echo", removal.text(), EntryTime.ofCommand(0, yesterday));
+                put(
+                        cluster,
+                        LWWMapKey.<String, String>create(Kind.APPLIED.key("echo")),
+                        "echo",
+                        removal.text(),
+                        EntryTime.ofCommand(0, yesterday));
                 return null;
             });
             cluster.expectHost(IntroduceController.class);
@@ -156,9 +166,14 @@ class StateStoreTest {
             ActorRef<ControllerCommand> controller = cluster.start();
             assertThat(cluster.introduced(controller).number()).isEqualTo(1);
 
-            Key<LWWMap<String, String>> targets = TargetMemory.key(TargetMemory.shardOf("echo"));
+            Key<LWWMap<String, String>> targets = LWWMapKey.<String, String>create(Kind.TARGET.key("echo"));
             put(cluster, targets, "echo", "1:7:3:scale:3:" + Long.MAX_VALUE, (1L << 32) + 1);
-            put(cluster, TermAcquisition.KEY, "controller", "1:7", TermAcquisition.timeOfKept("1:7"));
+            put(
+                    cluster,
+                    TermAcquisition.KEY,
+                    "controller",
+                    "1:7",
+                    TermAcquisition.parse("1:7").number());
 
             assertThat(cluster.expectHost(IntroduceController.class).term().number())
                     .isGreaterThan(1);

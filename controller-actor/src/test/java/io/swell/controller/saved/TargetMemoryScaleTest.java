@@ -3,11 +3,12 @@ package io.swell.controller.saved;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import akka.cluster.ddata.Key;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.serialization.SerializationExtension;
 import io.swell.controller.ControllerFixture;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class TargetMemoryScaleTest {
 
         assertThat(TargetRecallTest.recalled(cluster, new Term(9, 9))).isEqualTo(granted);
         int largest = largestShard();
-        System.out.println("targets: largest of " + TargetMemory.SHARDS + " shards: " + largest + " bytes");
+        System.out.println("targets: largest of " + Kind.TARGET.keys().size() + " shards: " + largest + " bytes");
         assertThat(largest).isLessThan(FRAME / 2);
     }
 
@@ -50,7 +51,7 @@ class TargetMemoryScaleTest {
     }
 
     private Map<DeploymentId, Integer> grant(int count, int target) {
-        TargetMemory memory = new TargetMemory(cluster.kit.system(), new Term(1, 1), Map.of());
+        SavedTexts memory = new SavedTexts(cluster.kit.system(), new Term(1, 1));
         Map<DeploymentId, Integer> granted = new HashMap<>();
         Random random = new Random(7); // random letters, since shards are compressed
         for (int i = 0; i < count; i++) {
@@ -59,19 +60,21 @@ class TargetMemoryScaleTest {
                     .toString();
             granted.put(new DeploymentId(name), target);
         }
-        granted.forEach((id, its) -> memory.note(id, its, null));
-        memory.write();
+        granted.forEach((id, its) -> memory.noteTarget(id, its, null));
+        memory.writeTargets();
         return granted;
     }
 
     private int largestShard() {
         int largest = 0;
         TestProbe<Object> answers = cluster.kit.createTestProbe(Object.class);
-        for (Key<LWWMap<String, String>> key : TargetMemory.keys()) {
+        for (String key : Kind.TARGET.keys()) {
             ControllerData.get(cluster.kit.system())
                     .replicator()
                     .tell(new Replicator.Get<>(
-                            key, Replicator.readLocal(), answers.getRef().narrow()));
+                            LWWMapKey.create(key),
+                            Replicator.readLocal(),
+                            answers.getRef().narrow()));
             Object answer = answers.receiveMessage(Duration.ofSeconds(20));
             LWWMap<?, ?> shard = (LWWMap<?, ?>) ((Replicator.GetSuccess<?>) answer).dataValue();
             byte[] bytes = SerializationExtension.get(cluster.kit.system())

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import io.swell.controller.ControllerFixture;
+import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -157,7 +159,7 @@ class TargetMemoryTest {
         ControllerData data = ControllerData.get(cluster.kit.system());
         data.replicator()
                 .tell(new Replicator.Update<>(
-                        TargetMemory.key(TargetMemory.shardOf(ECHO.name())),
+                        LWWMapKey.<String, String>create(Kind.TARGET.key(ECHO.name())),
                         LWWMap.empty(),
                         Replicator.writeLocal(),
                         cluster.kit.system().ignoreRef(),
@@ -179,9 +181,9 @@ class TargetMemoryTest {
         grant(new Term(5, 1), ECHO, 2);
         assertThat(recalled()).isEqualTo(Map.of(ECHO, 2));
 
-        TargetMemory reader = memory(new Term(6, 0), Map.of(ECHO, new GrantedTarget(new Term(5, 1), 2, null)));
-        reader.note(ECHO, 0, null);
-        reader.write();
+        SavedTexts reader = memory(new Term(6, 0), Map.of(ECHO, new GrantedTarget(new Term(5, 1), 2, null)));
+        reader.noteTarget(ECHO, 0, null);
+        reader.writeTargets();
         assertThat(recalled()).isEqualTo(Map.of(ECHO, 0));
     }
 
@@ -190,9 +192,9 @@ class TargetMemoryTest {
     void savesNothingIfTheTargetIsAsTheLastControllerSavedIt() {
         grant(new Term(5, 1), ECHO, 3);
 
-        TargetMemory successor = memory(new Term(7, 1), Map.of(ECHO, new GrantedTarget(new Term(5, 1), 3, null)));
-        successor.note(ECHO, 3, null);
-        successor.write();
+        SavedTexts successor = memory(new Term(7, 1), Map.of(ECHO, new GrantedTarget(new Term(5, 1), 3, null)));
+        successor.noteTarget(ECHO, 3, null);
+        successor.writeTargets();
 
         grant(new Term(5, 1), ECHO, 2);
         assertThat(recalled()).as("the entry is still that of term 5").isEqualTo(Map.of(ECHO, 2));
@@ -200,30 +202,31 @@ class TargetMemoryTest {
 
     @Test
     void recallsDeploymentsOfEveryShard() {
-        TargetMemory memory = memory(new Term(1, 1), Map.of());
+        SavedTexts memory = memory(new Term(1, 1), Map.of());
         Map<DeploymentId, Integer> granted = new HashMap<>();
         for (int i = 0; i < 5_000; i++) {
             granted.put(new DeploymentId("work-" + i), i % 7);
         }
-        granted.forEach((id, target) -> memory.note(id, target, null));
-        memory.write();
+        granted.forEach((id, target) -> memory.noteTarget(id, target, null));
+        memory.writeTargets();
 
         assertThat(recalled()).isEqualTo(granted);
-        assertThat(granted.keySet().stream().map(id -> TargetMemory.shardOf(id.name())))
+        assertThat(granted.keySet().stream().map(id -> Kind.TARGET.shard(id.name())))
                 .as("shards in use")
-                .contains(0, TargetMemory.SHARDS - 1)
-                .allSatisfy(shard -> assertThat(shard).isBetween(0, TargetMemory.SHARDS - 1));
+                .contains(0, Kind.TARGET.keys().size() - 1)
+                .allSatisfy(shard ->
+                        assertThat(shard).isBetween(0, Kind.TARGET.keys().size() - 1));
     }
 
     @Test
     void writesTheTargetsOfATurnOnce() {
-        TargetMemory memory = memory(new Term(1, 1), Map.of());
-        memory.note(ECHO, 2, null);
-        memory.note(ECHO, 3, null);
+        SavedTexts memory = memory(new Term(1, 1), Map.of());
+        memory.noteTarget(ECHO, 2, null);
+        memory.noteTarget(ECHO, 3, null);
         assertThat(recalled()).isEmpty();
-        memory.write();
+        memory.writeTargets();
         grant(new Term(1, 1), ECHO, 1);
-        memory.write();
+        memory.writeTargets();
 
         assertThat(recalled()).isEqualTo(Map.of(ECHO, 1));
     }
@@ -243,9 +246,9 @@ class TargetMemoryTest {
     void forgetsNoTargetThatItHasNotRead() {
         grant(new Term(5, 1), OTHER, 4);
 
-        TargetMemory memory = memory(new Term(6, 1), Map.of(OTHER, new GrantedTarget(new Term(3, 1), 4, null)));
-        memory.keepOnly(Set.of(ECHO));
-        memory.write();
+        SavedTexts memory = memory(new Term(6, 1), Map.of(OTHER, new GrantedTarget(new Term(3, 1), 4, null)));
+        memory.keepTargetsOf(Set.of(ECHO));
+        memory.writeTargets();
 
         assertThat(recalled()).isEqualTo(Map.of(OTHER, 4));
     }
@@ -267,13 +270,15 @@ class TargetMemoryTest {
     }
 
     private void grant(Term term, DeploymentId deployment, int target) {
-        TargetMemory memory = memory(term, Map.of());
-        memory.note(deployment, target, null);
-        memory.write();
+        SavedTexts memory = memory(term, Map.of());
+        memory.noteTarget(deployment, target, null);
+        memory.writeTargets();
     }
 
-    private TargetMemory memory(Term term, Map<DeploymentId, GrantedTarget> remembered) {
-        return new TargetMemory(cluster.kit.system(), term, remembered);
+    private SavedTexts memory(Term term, Map<DeploymentId, GrantedTarget> remembered) {
+        SavedTexts saved = new SavedTexts(cluster.kit.system(), term);
+        remembered.forEach((id, target) -> saved.readNew(Kind.TARGET, Map.of(id.name(), target.text())));
+        return saved;
     }
 
     private Map<DeploymentId, Integer> recalled() {

@@ -3,6 +3,7 @@ package io.swell.controller.saved;
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Behaviors;
@@ -11,13 +12,18 @@ import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import io.swell.controller.ControllerFixture;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,17 +40,44 @@ class TargetRecallTest {
 
     /** The targets that a controller of this term would start with. */
     static Map<DeploymentId, Integer> recalled(ControllerFixture cluster, Term term) {
-        TestProbe<Object> probe = cluster.kit.createTestProbe(Object.class);
-        cluster.kit.spawn(TargetRecall.then(term, Recall.FROM_MAJORITY, targets -> {
-            probe.getRef().tell(targets);
-            return Behaviors.empty();
+        SavedTexts saved = recalled(cluster.kit, term);
+        return saved.read(Kind.TARGET).keySet().stream()
+                .map(DeploymentId::new)
+                .collect(Collectors.toMap(
+                        id -> id, id -> saved.target(id).orElseThrow().target()));
+    }
+
+    /** The state of echo's policy that a controller in this process would start with; empty if there is none. */
+    static byte[] recalledState(ActorTestKit process) {
+        return recalled(process, new Term(9, 9))
+                .policyState(deployments(process).get(0))
+                .orElse(new byte[0]);
+    }
+
+    private static SavedTexts recalled(ActorTestKit process, Term term) {
+        TestProbe<SavedTexts> probe = process.createTestProbe();
+        SavedTexts saved = new SavedTexts(process.system(), term);
+        process.spawn(Behaviors.<ControllerCommand>setup(context -> {
+            Recall recall = new Recall(context, saved, false);
+            return recall.shards(
+                    Kind.TARGET,
+                    () -> recall.policies(deployments(process), () -> {
+                        probe.getRef().tell(saved);
+                        return Behaviors.stopped();
+                    }));
         }));
-        @SuppressWarnings("unchecked") // the actor sends nothing else
-        Map<DeploymentId, GrantedTarget> granted =
-                (Map<DeploymentId, GrantedTarget>) probe.receiveMessage(Duration.ofSeconds(20));
-        Map<DeploymentId, Integer> targets = new HashMap<>();
-        granted.forEach((id, its) -> targets.put(id, its.target()));
-        return targets;
+        return probe.receiveMessage(Duration.ofSeconds(20));
+    }
+
+    private static List<DeploymentConfig> deployments(ActorTestKit process) {
+        return SwellSettings.fromConfig(process.system().settings().config()).deployments();
+    }
+
+    @Test
+    void mapsHaveTheKeysOfTheFirstVersion() {
+        assertThat(Stream.of(Kind.values()).map(kind -> kind.key("a")))
+                .containsExactly(
+                        "swell-controller-term", "swell-targets-97-of-256", "swell-applied-33-of-64", "swell-policy-a");
     }
 
     @Test
@@ -54,9 +87,9 @@ class TargetRecallTest {
 
     @Test
     void theFirstTermRecallsNothing() {
-        TargetMemory memory = new TargetMemory(cluster.kit.system(), new Term(1, 1), Map.of());
-        memory.note(ECHO, 3, null);
-        memory.write();
+        SavedTexts memory = new SavedTexts(cluster.kit.system(), new Term(1, 1));
+        memory.noteTarget(ECHO, 3, null);
+        memory.writeTargets();
 
         assertThat(recalled(cluster, new Term(1, 1))).isEmpty();
         assertThat(recalled(cluster, new Term(2, 1))).isEqualTo(Map.of(ECHO, 3));
@@ -65,7 +98,7 @@ class TargetRecallTest {
     @Test
     void asksAMajorityForEveryShardAndWaitsForAll() {
         spawnWithProbe();
-        for (int i = 0; i < TargetMemory.SHARDS; i++) {
+        for (int i = 0; i < Kind.TARGET.keys().size(); i++) {
             Get get = expectGet();
             assertThat(get.consistency()).isInstanceOf(Replicator.ReadMajority.class);
             recalled.expectNoMessage(Duration.ZERO);
@@ -80,7 +113,7 @@ class TargetRecallTest {
         SelfUniqueAddress self = ControllerData.get(cluster.kit.system()).self();
         GrantedTarget granted = new GrantedTarget(new Term(1, 1), 3, null);
         spawnWithProbe();
-        for (int i = 1; i < TargetMemory.SHARDS; i++) {
+        for (int i = 1; i < Kind.TARGET.keys().size(); i++) {
             Get get = expectGet();
             get.answer(new Replicator.NotFound<>(get.key()));
         }
@@ -96,7 +129,7 @@ class TargetRecallTest {
                     local.key(), LWWMap.<String, String>create().put(self, ECHO.name(), granted.text())));
             return null;
         });
-        recalled.expectMessage(Map.of(ECHO, granted));
+        recalled.expectMessage(Map.of(ECHO.name(), granted.text()));
     }
 
     @Test
@@ -104,7 +137,7 @@ class TargetRecallTest {
         TestProbe<StatusPage> asker = cluster.kit.createTestProbe(StatusPage.class);
         var recall = spawnWithProbe();
         recall.tell(new ControllerCommand.GetStatus(asker.getRef(), StatusPage.Cursor.START, 20));
-        for (int i = 0; i < TargetMemory.SHARDS; i++) {
+        for (int i = 0; i < Kind.TARGET.keys().size(); i++) {
             Get get = expectGet();
             get.answer(new Replicator.NotFound<>(get.key()));
         }
@@ -114,12 +147,14 @@ class TargetRecallTest {
     }
 
     private akka.actor.typed.ActorRef<ControllerCommand> spawnWithProbe() {
-        return cluster.kit.spawn(Behaviors.<ControllerCommand>setup(context -> TargetRecall.read(
-                context,
-                new ReplicatorMessageAdapter<>(context, replicator.getRef(), Duration.ofSeconds(10)),
-                Recall.FROM_MAJORITY,
-                targets -> {
-                    recalled.getRef().tell(targets);
+        SavedTexts saved = new SavedTexts(cluster.kit.system(), new Term(2, 1));
+        return cluster.kit.spawn(Behaviors.<ControllerCommand>setup(context -> new Recall(
+                        new ReplicatorMessageAdapter<>(context, replicator.getRef(), Duration.ofSeconds(10)),
+                        saved,
+                        false,
+                        context.getLog())
+                .shards(Kind.TARGET, () -> {
+                    recalled.getRef().tell(saved.read(Kind.TARGET));
                     return Behaviors.empty();
                 })));
     }

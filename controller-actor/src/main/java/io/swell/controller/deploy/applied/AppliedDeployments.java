@@ -1,7 +1,8 @@
 package io.swell.controller.deploy.applied;
 
-import io.swell.controller.deploy.applied.AppliedDeployment.Canary;
 import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
+import io.swell.controller.saved.AppliedDeployment;
+import io.swell.controller.saved.AppliedDeployment.Canary;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;

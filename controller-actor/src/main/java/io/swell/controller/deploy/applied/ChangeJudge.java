@@ -2,6 +2,7 @@ package io.swell.controller.deploy.applied;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.saved.AppliedDeployment;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.DeploymentText.Difference;

@@ -3,6 +3,7 @@ package io.swell.controller.deploy.applied;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
+import io.swell.controller.saved.AppliedDeployment;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.DeploymentText.Difference;

@@ -1,0 +1,332 @@
+package io.swell.controller.saved;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.LWWMapKey;
+import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.controller.decision.PolicyState;
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.saved.file.EntryTime;
+import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.DurationText;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.WrittenDuration;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.Term;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one controller reads of its predecessors and saves for its successor: targets with manual orders, applied
+ * configurations, and states of policies. Each is a text in {@link ControllerData} that names the term of its writer.
+ *
+ * <p>Only an operator's change of a configuration waits for its write. If no majority takes a write, it is in the local
+ * copy at once and gossip spreads it. A text that cannot be read, such as that of a later version, is ignored and may be
+ * replaced. See docs/adr/0007-what-survives-a-handover.md.
+ */
+public final class SavedTexts {
+
+    /** The only applied entry that belongs to no deployment: the names of those have no dot. */
+    private static final String INTERVAL = "metrics-pusher.interval";
+
+    /** In place of the time of an operator's command: the controller made the change by itself. */
+    private static final long DECIDED = -1;
+
+    private static final Replicator.WriteConsistency TO_MAJORITY =
+            new Replicator.WriteMajority(TermAcquisition.TIMEOUT);
+
+    private final ActorSystem<?> system;
+    private final ControllerData data;
+    private final Term term;
+
+    /** By name, the latest usable texts of other controllers that this one has read. */
+    private final Map<Kind, Map<String, String>> read = new EnumMap<>(Kind.class);
+
+    /** Report intervals that this controller has written; their texts have no term. */
+    private final Set<String> ownIntervals = new HashSet<>();
+
+    private final Map<DeploymentId, GrantedTarget> ownTargets = new HashMap<>();
+    private final Map<DeploymentId, Change> unwrittenTargets = new HashMap<>();
+
+    /**
+     * A change of one entry. The replicator carries it out on its own thread.
+     *
+     * @param text null to delete the entry
+     * @param commandMillis when an operator gave the command, in milliseconds since 1970; or {@link #DECIDED}
+     * @param known the text of another controller that this one had read by then; null for none
+     */
+    private record Change(Kind kind, String name, @Nullable String text, long commandMillis, @Nullable String known) {
+
+        long timeAfter(long previous) {
+            return commandMillis == DECIDED
+                    ? EntryTime.ofDecision(previous)
+                    : EntryTime.ofCommand(previous, commandMillis);
+        }
+    }
+
+    /** Reads and writes nothing yet. */
+    public SavedTexts(ActorSystem<?> system, Term term) {
+        this.system = system;
+        this.data = ControllerData.get(system);
+        this.term = term;
+    }
+
+    public Term term() {
+        return term;
+    }
+
+    /**
+     * Takes in entries, and returns the names of those that other controllers saved and this one had not read. They are
+     * newer than its own.
+     */
+    public List<String> readNew(Kind kind, Map<String, String> entries) {
+        return readNew(kind, entries, unreadable -> {}); // logged when this controller started
+    }
+
+    List<String> readNew(Kind kind, Map<String, String> entries, Consumer<String> unreadable) {
+        List<String> newer = new ArrayList<>();
+        String own = term.number() + ":" + term.holder() + ":"; // spares parsing a whole shard after each write
+        entries.forEach((name, text) -> {
+            if (text.startsWith(own) || text.equals(read(kind).get(name))) {
+                return;
+            }
+            Optional<Term> writer = kind == Kind.APPLIED && name.equals(INTERVAL)
+                    ? WrittenDuration.parse(text).map(any -> ownIntervals.contains(text) ? term : Term.NONE)
+                    : writer(kind, text).filter(any -> DeploymentId.isLegal(name));
+            if (writer.isEmpty()) {
+                unreadable.accept(name);
+            } else if (!writer.get().equals(term)) {
+                read(kind).put(name, text);
+                newer.add(name);
+                if (kind == Kind.TARGET) {
+                    ownTargets.remove(new DeploymentId(name));
+                }
+            }
+        });
+        return newer;
+    }
+
+    Map<String, String> read(Kind kind) {
+        return read.computeIfAbsent(kind, first -> new HashMap<>());
+    }
+
+    /** The deployment's target as another controller saved it. */
+    public Optional<GrantedTarget> target(DeploymentId deployment) {
+        return Optional.ofNullable(read(Kind.TARGET).get(deployment.name())).map(GrantedTarget::parse);
+    }
+
+    /** The saved state of the deployment's present policy; empty if there is none or the policy was another. */
+    public Optional<byte[]> policyState(DeploymentConfig deployment) {
+        return Optional.ofNullable(read(Kind.POLICY).get(deployment.id().name()))
+                .map(KeptState::parse)
+                .filter(kept -> kept.policy().equals(deployment.autoscaling().policy()))
+                .map(KeptState::state);
+    }
+
+    /** The configurations that other controllers saved. */
+    public Map<DeploymentId, AppliedDeployment> applied() {
+        return read(Kind.APPLIED).entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(INTERVAL))
+                .collect(Collectors.toMap(
+                        entry -> new DeploymentId(entry.getKey()), entry -> AppliedDeployment.parse(entry.getValue())));
+    }
+
+    /** What another controller saved in place of {@code metrics-pusher.interval}. */
+    public Optional<Duration> reportInterval() {
+        return Optional.ofNullable(read(Kind.APPLIED).get(INTERVAL)).flatMap(WrittenDuration::parse);
+    }
+
+    /**
+     * Notes a target for {@link #writeTargets}, unless it is saved already.
+     *
+     * @param order the manual order that holds; null for none
+     */
+    public void noteTarget(DeploymentId deployment, int target, @Nullable ScalingOrder order) {
+        Change waiting = unwrittenTargets.get(deployment);
+        Optional<GrantedTarget> saved =
+                Optional.ofNullable(ownTargets.get(deployment)).or(() -> target(deployment));
+        if (waiting != null || !new GrantedTarget(term, target, order).saysTheSameAs(saved.orElse(null))) {
+            noteTarget(deployment, target, order, waiting == null ? DECIDED : waiting.commandMillis());
+        }
+    }
+
+    /**
+     * Notes a target after an operator's command.
+     *
+     * @param commandMillis when it was given, in milliseconds since 1970
+     */
+    public void noteTarget(DeploymentId deployment, int target, @Nullable ScalingOrder order, long commandMillis) {
+        GrantedTarget granted = new GrantedTarget(term, target, order);
+        ownTargets.put(deployment, granted);
+        String text = granted.text().intern(); // ten thousand deployments have few different targets
+        unwrittenTargets.put(deployment, change(Kind.TARGET, deployment.name(), text, commandMillis));
+    }
+
+    /** Deletes the targets of all other deployments with the next {@link #writeTargets}. */
+    public void keepTargetsOf(Set<DeploymentId> deployed) {
+        read(Kind.TARGET).keySet().stream()
+                .map(DeploymentId::new)
+                .filter(known -> !deployed.contains(known))
+                .forEach(this::forgetTarget);
+    }
+
+    private void forgetTarget(DeploymentId deployment) {
+        ownTargets.remove(deployment);
+        unwrittenTargets.put(deployment, change(Kind.TARGET, deployment.name(), null, DECIDED));
+    }
+
+    /** Saves the targets of this turn: one update for each changed shard. */
+    public void writeTargets() {
+        unwrittenTargets.values().stream()
+                .collect(Collectors.groupingBy(change -> Kind.TARGET.shard(change.name())))
+                .forEach((shard, changes) -> data.replicator().tell(update(changes, TO_MAJORITY, system.ignoreRef())));
+        unwrittenTargets.clear();
+    }
+
+    /**
+     * Saves the state of a policy. That of a built-in one only improves the start, and thousands of deployments may have one:
+     * it is written and read locally, and gossip spreads it. Written to a majority of 100 nodes, it would take 7 MB/s.
+     */
+    public void save(PolicyState state) {
+        String text = new KeptState(term, state.policy(), state.bytes()).text();
+        write(
+                change(Kind.POLICY, state.deployment().name(), text, DECIDED),
+                isBuiltIn(state.policy()) ? Replicator.writeLocal() : TO_MAJORITY);
+    }
+
+    /** Saves the end of a trial. */
+    public void save(DeploymentId deployment, AppliedDeployment applied) {
+        write(change(Kind.APPLIED, deployment.name(), applied.text(), DECIDED), TO_MAJORITY);
+    }
+
+    /**
+     * Saves an operator's change.
+     *
+     * @param then makes the controller's message of whether a majority has saved it
+     */
+    public void save(
+            DeploymentId deployment,
+            AppliedDeployment applied,
+            ActorContext<ControllerCommand> controller,
+            Function<Boolean, ControllerCommand> then) {
+        Change change = change(Kind.APPLIED, deployment.name(), applied.text(), applied.atMillis());
+        ControllerData.adapter(controller)
+                .askUpdate(
+                        ask -> update(List.of(change), TO_MAJORITY, ask),
+                        response -> then.apply(response instanceof Replicator.UpdateSuccess));
+    }
+
+    /**
+     * Saves the interval between reports.
+     *
+     * @param commandMillis when an operator changed it, in milliseconds since 1970
+     */
+    public void save(Duration reportInterval, long commandMillis) {
+        String text = DurationText.of(reportInterval);
+        ownIntervals.add(text);
+        write(change(Kind.APPLIED, INTERVAL, text, commandMillis), TO_MAJORITY);
+    }
+
+    /** Deletes the policy's state of a removed deployment, and its target with the next {@link #writeTargets}. */
+    public void forget(DeploymentId deployment) {
+        forgetTarget(deployment);
+        write(change(Kind.POLICY, deployment.name(), null, DECIDED), TO_MAJORITY);
+    }
+
+    /** Deletes the entry that says that a deployment was removed. */
+    public void forgetRemoval(DeploymentId deployment) {
+        write(change(Kind.APPLIED, deployment.name(), null, DECIDED), TO_MAJORITY);
+    }
+
+    private Change change(Kind kind, String name, @Nullable String text, long commandMillis) {
+        return new Change(kind, name, text, commandMillis, read(kind).get(name));
+    }
+
+    private void write(Change change, Replicator.WriteConsistency nodes) {
+        data.replicator().tell(update(List.of(change), nodes, system.ignoreRef()));
+    }
+
+    /**
+     * An update that fails if it changes nothing. So an operator hears that a change was not saved, and Distributed Data
+     * keeps no empty map for each name that was ever removed.
+     *
+     * @param changes of one map
+     */
+    private Replicator.Update<LWWMap<String, String>> update(
+            List<Change> changes,
+            Replicator.WriteConsistency nodes,
+            ActorRef<Replicator.UpdateResponse<LWWMap<String, String>>> replyTo) {
+        String key = changes.get(0).kind().key(changes.get(0).name());
+        return new Replicator.Update<>(LWWMapKey.create(key), LWWMap.empty(), nodes, replyTo, map -> {
+            Map<String, String> present = map.getEntries();
+            List<Change> allowed = changes.stream()
+                    .filter(change -> isAllowed(change, present.get(change.name())))
+                    .toList();
+            if (allowed.isEmpty()) {
+                throw new NoSuchElementException("nothing to change in " + key);
+            }
+            LWWMap<String, String> changed = map;
+            for (Change change : allowed) {
+                changed = change.text() == null
+                        ? changed.remove(data.self(), change.name())
+                        : changed.put(
+                                data.self(),
+                                change.name(),
+                                change.text(),
+                                (previous, text) -> change.timeAfter(previous));
+            }
+            return changed;
+        });
+    }
+
+    /**
+     * A controller replaces what it has written or read: another text is a later change that reached this node a moment
+     * ago. A manual order replaces any target. States of policies are not all watched, so the term decides for them.
+     */
+    private boolean isAllowed(Change change, @Nullable String present) {
+        if (present == null) {
+            return change.text() != null;
+        }
+        Term writer = writer(change.kind(), present).orElse(term);
+        if (change.kind() == Kind.POLICY) {
+            return term.mayReplace(writer);
+        }
+        boolean isOrder = change.kind() == Kind.TARGET && change.commandMillis() != DECIDED;
+        return isOrder || writer.equals(term) || present.equals(change.known());
+    }
+
+    /** The term of the controller that saved a text; empty if the text has none that can be read. */
+    private static Optional<Term> writer(Kind kind, String text) {
+        try {
+            return Optional.of(
+                    switch (kind) {
+                        case TERM -> TermAcquisition.parse(text);
+                        case TARGET -> GrantedTarget.parse(text).term();
+                        case APPLIED -> AppliedDeployment.parse(text).term();
+                        case POLICY -> KeptState.parse(text).term();
+                    });
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean isBuiltIn(String policy) {
+        return AutoscalingPolicy.names().contains(policy);
+    }
+}
