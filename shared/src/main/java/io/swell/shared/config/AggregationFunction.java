@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.config.hocon.ValueType;
 import java.util.Locale;
 
 /** How the look-back window becomes one number. */

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.config.hocon.Require;
 import io.swell.shared.id.DeploymentId;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,6 +2,8 @@ package io.swell.shared.config;
 
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.Config;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

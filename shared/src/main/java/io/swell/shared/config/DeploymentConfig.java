@@ -1,6 +1,8 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.ConfigRenderOptions;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Map;

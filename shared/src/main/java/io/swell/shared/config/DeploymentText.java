@@ -14,6 +14,8 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,9 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.ConfigException;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.HoconComplaint;
+import io.swell.shared.config.hocon.Origins;
 import java.io.Serial;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,8 +31,8 @@ public final class InvalidConfiguration extends RuntimeException {
         return unreadable(source, cause, "");
     }
 
-    /** @param line of the source where it stopped; empty for none */
-    static InvalidConfiguration unreadable(String source, ConfigException cause, String line) {
+    /** The same with the line of the source where it stopped; empty for none */
+    public static InvalidConfiguration unreadable(String source, ConfigException cause, String line) {
         String origin = cause.origin() == null ? "" : Origins.text(cause.origin());
         InvalidConfiguration invalid = new InvalidConfiguration(List.of(new ConfigProblem(
                 source,

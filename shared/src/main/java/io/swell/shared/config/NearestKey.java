@@ -28,7 +28,7 @@ public final class NearestKey {
     private NearestKey() {}
 
     /** The known key for another spelling, such as {@code min_replicas}, or for its name in Ray Serve. */
-    static Optional<String> same(String unknown, Collection<String> known) {
+    public static Optional<String> same(String unknown, Collection<String> known) {
         String hyphenated = unknown.replaceAll("(?<=[a-z0-9])(?=[A-Z])|_", "-").toLowerCase(Locale.ROOT);
         String withoutUnit = hyphenated.replaceFirst("-(?:s|ms|seconds)$", "");
         return Stream.of(hyphenated, withoutUnit)

@@ -1,5 +1,8 @@
 package io.swell.shared.config;
 
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

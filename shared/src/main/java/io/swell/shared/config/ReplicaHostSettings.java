@@ -1,5 +1,7 @@
 package io.swell.shared.config;
 
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

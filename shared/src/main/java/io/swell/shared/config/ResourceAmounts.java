@@ -2,6 +2,9 @@ package io.swell.shared.config;
 
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

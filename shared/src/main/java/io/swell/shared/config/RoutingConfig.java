@@ -1,6 +1,8 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.ValueType;
 import java.util.Optional;
 import java.util.OptionalInt;
 

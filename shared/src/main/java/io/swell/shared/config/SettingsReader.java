@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.ConfigurationLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.Config;
+import io.swell.shared.config.hocon.Require;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package io.swell.shared.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
 import java.io.IOException;
 import java.nio.file.Files;

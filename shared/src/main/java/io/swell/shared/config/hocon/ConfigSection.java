@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -8,6 +8,8 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.NearestKey;
 import io.swell.shared.input.ShortText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * <p>Only problems of the section itself are reported. Problems of inherited defaults are reported once, where the
  * defaults are declared.
  */
-final class ConfigSection {
+public final class ConfigSection {
 
     private static final int LONGEST_VALUE_SHOWN = 80;
     private static final ConfigObject EMPTY = ConfigFactory.empty().root();
@@ -48,7 +50,7 @@ final class ConfigSection {
      * @param effective {@code declared} over its defaults
      * @param problems receives what is wrong
      */
-    ConfigSection(String path, ConfigObject declared, ConfigObject effective, List<ConfigProblem> problems) {
+    public ConfigSection(String path, ConfigObject declared, ConfigObject effective, List<ConfigProblem> problems) {
         this.path = path;
         this.declared = declared;
         this.effective = effective;
@@ -56,35 +58,35 @@ final class ConfigSection {
     }
 
     /** The section {@code swell} of a whole configuration. */
-    static ConfigSection swell(Config root, List<ConfigProblem> problems) {
+    public static ConfigSection swell(Config root, List<ConfigProblem> problems) {
         return new ConfigSection("", root.root(), root.root(), problems).section("swell");
     }
 
-    int wholeNumber(String key) {
+    public int wholeNumber(String key) {
         return read(key, ValueType.WHOLE_NUMBER);
     }
 
-    OptionalInt optionalWholeNumber(String key) {
+    public OptionalInt optionalWholeNumber(String key) {
         return optional(key, ValueType.WHOLE_NUMBER).map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 
-    double number(String key) {
+    public double number(String key) {
         return read(key, ValueType.NUMBER);
     }
 
-    Duration duration(String key) {
+    public Duration duration(String key) {
         return read(key, ValueType.DURATION);
     }
 
-    Optional<Duration> optionalDuration(String key) {
+    public Optional<Duration> optionalDuration(String key) {
         return optional(key, ValueType.DURATION);
     }
 
-    String text(String key) {
+    public String text(String key) {
         return read(key, ValueType.TEXT);
     }
 
-    <T> T read(String key, ValueType<T> type) {
+    public <T> T read(String key, ValueType<T> type) {
         return value(key).flatMap(type::read).orElseGet(() -> {
             refuse(key, type.rule());
             return type.standIn();
@@ -92,12 +94,12 @@ final class ConfigSection {
     }
 
     /** Empty if the key is absent or null. */
-    <T> Optional<T> optional(String key, ValueType<T> type) {
+    public <T> Optional<T> optional(String key, ValueType<T> type) {
         return isNull(key) ? Optional.empty() : Optional.of(read(key, type));
     }
 
     /** Whether the key is absent or null. */
-    boolean isNull(String key) {
+    public boolean isNull(String key) {
         return value(key).map(it -> it.valueType() == ConfigValueType.NULL).orElse(true);
     }
 
@@ -108,7 +110,7 @@ final class ConfigSection {
     }
 
     /** The object under the key. If there is none, that is reported, and the returned section reports nothing. */
-    ConfigSection section(String key) {
+    public ConfigSection section(String key) {
         Optional<ConfigValue> value = value(key);
         if (value.isPresent() && value.get() instanceof ConfigObject object) {
             ConfigObject own = declared.get(key) instanceof ConfigObject declaredObject ? declaredObject : EMPTY;
@@ -119,7 +121,7 @@ final class ConfigSection {
     }
 
     /** The object under the key, not converted; empty if the value is no object, which is reported. */
-    Optional<ConfigObject> object(String key) {
+    public Optional<ConfigObject> object(String key) {
         Optional<ConfigObject> object =
                 value(key).filter(ConfigObject.class::isInstance).map(ConfigObject.class::cast);
         if (object.isEmpty()) {
@@ -133,7 +135,7 @@ final class ConfigSection {
      *
      * @return empty when one of them could not be read
      */
-    <T> Optional<List<T>> list(String key, Function<ConfigSection, Optional<T>> element) {
+    public <T> Optional<List<T>> list(String key, Function<ConfigSection, Optional<T>> element) {
         Optional<ConfigValue> value = value(key);
         if (value.isEmpty() || !(value.get() instanceof ConfigList elements)) {
             refuse(key, "must be a list");
@@ -155,23 +157,23 @@ final class ConfigSection {
     }
 
     /** All keys, in order of name. */
-    Set<String> keys() {
+    public Set<String> keys() {
         return new TreeSet<>(effective.keySet());
     }
 
     /** The section's content, with all keys accepted. */
-    ConfigObject freeForm() {
+    public ConfigObject freeForm() {
         known.addAll(effective.keySet());
         return effective;
     }
 
     /** Accepts a key that is not read here. */
-    void permit(String key) {
+    public void permit(String key) {
         known.add(key);
     }
 
     /** Checks a rule about a key that is no component of a record. */
-    void require(boolean holds, String key, String rule) {
+    public void require(boolean holds, String key, String rule) {
         if (!holds && !unreadable.contains(ConfigUtil.joinPath(key))) {
             refuse(key, rule);
         }
@@ -182,7 +184,7 @@ final class ConfigSection {
      *
      * @return empty when a value could not be read or a rule is broken
      */
-    <T> Optional<T> build(Supplier<T> record) {
+    public <T> Optional<T> build(Supplier<T> record) {
         Optional<T> built = Optional.empty();
         try {
             T made = record.get();
@@ -278,7 +280,7 @@ final class ConfigSection {
     }
 
     /** The value at a path below {@code root}. */
-    static Optional<ConfigValue> find(ConfigValue root, String path) {
+    public static Optional<ConfigValue> find(ConfigValue root, String path) {
         Optional<ConfigValue> at = Optional.of(root);
         for (String key : ConfigUtil.splitPath(path)) {
             at = at.filter(ConfigObject.class::isInstance).map(object -> ((ConfigObject) object).get(key));
@@ -287,7 +289,7 @@ final class ConfigSection {
     }
 
     /** A value in an error message: on one line, and no longer than a line. */
-    static String shown(ConfigValue value) {
+    public static String shown(ConfigValue value) {
         String text = value.valueType() == ConfigValueType.STRING
                 ? value.unwrapped().toString()
                 : value.render(ConfigRenderOptions.concise());
@@ -295,7 +297,7 @@ final class ConfigSection {
     }
 
     /** On one line, shortened, and without control characters, which a terminal could interpret. */
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         return ShortText.of(text.replaceAll("\\s+", " ").replaceAll("\\p{Cntrl}", "?"), LONGEST_VALUE_SHOWN);
     }
 }

@@ -1,9 +1,11 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.InvalidConfiguration;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -14,12 +16,12 @@ import java.util.function.Supplier;
  * Refuses configurations that would exceed the stack or the memory: a few characters can open thousands of levels, and each
  * substitution can double what the one before it stands for.
  */
-final class ConfigurationLimits {
+public final class ConfigurationLimits {
 
     /** Of a deployment. More could exceed the stack of the thread that reads them, which would end the controller's JVM. */
-    static final int MOST_LEVELS = 100;
+    public static final int MOST_LEVELS = 100;
 
-    static final String LEVELS_RULE = "must have at most " + MOST_LEVELS + " levels";
+    public static final String LEVELS_RULE = "must have at most " + MOST_LEVELS + " levels";
 
     /** In characters; as long as the longest file. */
     private static final long LARGEST = HoconFiles.LONGEST;
@@ -35,7 +37,7 @@ final class ConfigurationLimits {
      * @param source name for the message
      * @throws InvalidConfiguration if the stack or the memory does not suffice
      */
-    static <T> T within(String source, Supplier<T> reading) {
+    public static <T> T within(String source, Supplier<T> reading) {
         try {
             return reading.get();
         } catch (StackOverflowError e) {
@@ -51,7 +53,7 @@ final class ConfigurationLimits {
      * @throws com.typesafe.config.ConfigException if one has no value
      * @throws InvalidConfiguration if the result is too large
      */
-    static Config resolve(String source, Config config) {
+    public static Config resolve(String source, Config config) {
         Config resolved = within(source, config::resolve);
         if (within(source, () -> size(resolved.root(), new IdentityHashMap<>())) > LARGEST) {
             throw refused(source, SIZE_RULE);
@@ -78,7 +80,7 @@ final class ConfigurationLimits {
     }
 
     /** Counted as in JSON: objects and lists within each other. */
-    static boolean hasFewLevels(ConfigValue value) {
+    public static boolean hasFewLevels(ConfigValue value) {
         return hasAtMost(MOST_LEVELS, value);
     }
 

@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigOrigin;
@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Translates messages of HOCON's parser into plain words. */
-final class HoconComplaint {
+public final class HoconComplaint {
 
     /** Hints at the end of a message that seldom help. */
     private static final Pattern ADVICE = Pattern.compile(" \\((?:if you intended|if you want|use quoted) .*");
@@ -40,7 +40,7 @@ final class HoconComplaint {
     }
 
     /** The message in one line, without the place, which is reported separately. */
-    static String inWords(ConfigException failure) {
+    public static String inWords(ConfigException failure) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         ConfigOrigin origin = failure.origin();
         String prefix = origin == null ? "" : origin.description() + ": ";

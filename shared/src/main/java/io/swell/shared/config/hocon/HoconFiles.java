@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.input.InputDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Reads HOCON and JSON files in UTF-8 or UTF-16, with their includes. HOCON itself only reads UTF-8, and ignores
  * missing includes.
  */
-final class HoconFiles {
+public final class HoconFiles {
 
     /** In characters; ten thousand deployments take some two million. */
     static final int LONGEST = 1 << 26;
@@ -49,7 +51,7 @@ final class HoconFiles {
      *
      * @throws InvalidConfiguration if something cannot be read
      */
-    Config read(Path file) {
+    public Config read(Path file) {
         Path normal = file.toAbsolutePath().normalize();
         if (open.contains(normal)) {
             throw refused(file, "must not include itself");
@@ -63,7 +65,7 @@ final class HoconFiles {
     }
 
     /** Included files that do not exist, one sentence each. */
-    List<String> missing() {
+    public List<String> missing() {
         return missing;
     }
 

@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;

@@ -1,11 +1,11 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.ConfigOrigin;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Formats the origin of a value. */
-final class Origins {
+public final class Origins {
 
     static final String REFERENCE = "reference.conf";
 
@@ -15,13 +15,13 @@ final class Origins {
     private Origins() {}
 
     /** {@code file:line} for files and resources; otherwise HOCON's description, such as for system properties. */
-    static String text(ConfigOrigin origin) {
+    public static String text(ConfigOrigin origin) {
         String file = Objects.requireNonNullElse(origin.resource(), Objects.requireNonNullElse(origin.filename(), ""));
         String name = file.isEmpty() ? LINES.matcher(origin.description()).replaceFirst("") : file;
         return origin.lineNumber() > 0 ? name + ":" + origin.lineNumber() : name;
     }
 
-    static boolean isReference(ConfigOrigin origin) {
+    public static boolean isReference(ConfigOrigin origin) {
         return REFERENCE.equals(origin.resource());
     }
 }

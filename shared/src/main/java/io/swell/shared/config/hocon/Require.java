@@ -1,5 +1,6 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
+import io.swell.shared.config.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
  * The rules of one record. The constructor of a record lists them; all are checked before one exception reports every
  * broken rule.
  */
-final class Require {
+public final class Require {
 
     /** Akka's scheduler refuses delays of more than 248 days. */
     private static final Duration LONGEST_TIMER = Duration.ofDays(100);
@@ -22,7 +23,7 @@ final class Require {
      *
      * @param others other keys of the rule
      */
-    Require that(boolean holds, String key, String rule, Object value, String... others) {
+    public Require that(boolean holds, String key, String rule, Object value, String... others) {
         if (!holds) {
             List<String> involved = new ArrayList<>(List.of(key));
             involved.addAll(List.of(others));
@@ -31,35 +32,35 @@ final class Require {
         return this;
     }
 
-    Require atLeast(int least, String key, int value) {
+    public Require atLeast(int least, String key, int value) {
         return that(value >= least, key, "must be at least " + least, value);
     }
 
-    Require positive(String key, double value) {
+    public Require positive(String key, double value) {
         return that(value > 0 && Double.isFinite(value), key, "must be positive and finite", value);
     }
 
-    Require notBlank(String key, String value) {
+    public Require notBlank(String key, String value) {
         return that(!value.isBlank(), key, "must not be blank", "'" + value + "'");
     }
 
-    Require notNegative(String key, Duration value) {
+    public Require notNegative(String key, Duration value) {
         return that(!value.isNegative(), key, "must not be negative", value);
     }
 
     /** A period of measurement, of at least a millisecond. */
-    Require period(String key, Duration value) {
+    public Require period(String key, Duration value) {
         return that(value.compareTo(SHORTEST) >= 0, key, "must be at least 1ms", value);
     }
 
     /** A duration that a timer is set to. */
-    Require timer(String key, Duration value) {
+    public Require timer(String key, Duration value) {
         boolean fits = value.compareTo(SHORTEST) >= 0 && value.compareTo(LONGEST_TIMER) <= 0;
         return that(fits, key, "must be from 1ms to 100d", value);
     }
 
     /** A duration that a timer is set to, or 0. */
-    Require timerOrZero(String key, Duration value) {
+    public Require timerOrZero(String key, Duration value) {
         boolean fits = !value.isNegative() && value.compareTo(LONGEST_TIMER) <= 0;
         return that(fits, key, "must be from 0 to 100d", value);
     }
@@ -69,7 +70,7 @@ final class Require {
      *
      * @throws IllegalArgumentException with one line for each rule that is broken
      */
-    void orThrow() {
+    public void orThrow() {
         if (!broken.isEmpty()) {
             throw new BrokenRules(broken);
         }

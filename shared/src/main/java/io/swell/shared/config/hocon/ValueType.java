@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.config.hocon;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
@@ -22,37 +22,38 @@ import java.util.function.Function;
  *     every rule about it alone, and never returned
  * @param parse throws IllegalArgumentException, ArithmeticException or ConfigException on anything else
  */
-record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> parse) {
+public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> parse) {
 
-    static final ValueType<Integer> WHOLE_NUMBER =
+    public static final ValueType<Integer> WHOLE_NUMBER =
             new ValueType<>("must be a whole number", 1, value -> number(value).intValueExact());
 
-    static final ValueType<Double> NUMBER =
+    public static final ValueType<Double> NUMBER =
             new ValueType<>("must be a number", 2.0, value -> number(value).doubleValue());
 
-    static final ValueType<Duration> DURATION =
+    public static final ValueType<Duration> DURATION =
             new ValueType<>("must be a duration with a unit such as 30s", Duration.ofSeconds(1), ValueType::duration);
 
     /** A share as a number such as 0.01 or as text such as 1%. */
-    static final ValueType<Double> SHARE = new ValueType<>("must be a share such as 1% or 0.01", 0.5, ValueType::share);
+    public static final ValueType<Double> SHARE =
+            new ValueType<>("must be a share such as 1% or 0.01", 0.5, ValueType::share);
 
     /** In bytes. */
-    static final ValueType<Double> MEMORY_SIZE = new ValueType<>(
+    public static final ValueType<Double> MEMORY_SIZE = new ValueType<>(
             "must be a memory size such as 64KiB",
             65_536.0,
             value -> value.atKey("it").getMemorySize("it").toBytesBigInteger().doubleValue());
 
-    static final ValueType<Path> PATH =
+    public static final ValueType<Path> PATH =
             new ValueType<>("must be the path of a file", Path.of("file"), value -> Path.of(text(value)));
 
-    static final ValueType<Boolean> TRUTH = new ValueType<>("must be true or false", false, ValueType::truth);
+    public static final ValueType<Boolean> TRUTH = new ValueType<>("must be true or false", false, ValueType::truth);
 
-    static final ValueType<ZoneId> ZONE =
+    public static final ValueType<ZoneId> ZONE =
             new ValueType<>("must be a time zone such as Europe/Berlin", ZoneOffset.UTC, ValueType::zone);
 
-    static final ValueType<String> TEXT = new ValueType<>("must be text", "text", ValueType::text);
+    public static final ValueType<String> TEXT = new ValueType<>("must be text", "text", ValueType::text);
 
-    Optional<T> read(ConfigValue value) {
+    public Optional<T> read(ConfigValue value) {
         try {
             return Optional.of(parse.apply(value));
         } catch (IllegalArgumentException | ArithmeticException | ConfigException e) {
@@ -60,7 +61,7 @@ record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> parse) {
         }
     }
 
-    static String text(ConfigValue value) {
+    public static String text(ConfigValue value) {
         if (value.valueType() != ConfigValueType.STRING) {
             throw new IllegalArgumentException("no text");
         }

@@ -1,0 +1,8 @@
+/**
+ * Reads HOCON strictly, and collects all problems with key, rule, value and origin. Not for programs that use Swell. Read
+ * {@link io.swell.shared.config.hocon.ConfigSection} first.
+ */
+@NullMarked
+package io.swell.shared.config.hocon;
+
+import org.jspecify.annotations.NullMarked;
