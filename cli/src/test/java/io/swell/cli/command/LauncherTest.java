@@ -80,7 +80,7 @@ class LauncherTest {
         List<String> line = new ArrayList<>(List.of(root.resolve("swell").toString()));
         line.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(line).directory(folder.toFile());
-        builder.environment().remove("SWELL_JAVA_OPTS");
+        List.of("SWELL_JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS").forEach(builder.environment()::remove);
         builder.environment().put("PATH", bin + ":/usr/bin:/bin");
         builder.environment().put("JAVA_HOME", jdk.toString());
         builder.environment().putAll(environment);
@@ -105,7 +105,7 @@ class LauncherTest {
 
     private void makeNewer(String path) throws IOException {
         Files.setLastModifiedTime(
-                root.resolve(path), FileTime.from(Instant.now().plusSeconds(60)));
+                root.resolve(path), FileTime.from(Instant.now().plusSeconds(3_600)));
     }
 
     @Test
@@ -116,7 +116,7 @@ class LauncherTest {
         assertThat(first.err()).contains("swell: building");
         assertThat(first.code()).isZero();
         assertThat(Files.readString(folder.resolve("mvn.calls")))
-                .isEqualTo(root + " -B -q -pl cli -am -DskipTests -Dmaven.source.skip -Dmaven.javadoc.skip package\n");
+                .isEqualTo(root + " -B -pl cli -am -DskipTests -Dmaven.source.skip -Dmaven.javadoc.skip package\n");
         assertThat(second.err()).isEmpty();
         assertThat(builds()).isEqualTo(1);
     }
@@ -169,14 +169,62 @@ class LauncherTest {
         assertThat(ended.out()).startsWith("-XX:TieredStopAtLevel=1\n-Xmx1g\n-XX:+UseZGC\n-cp\n");
     }
 
-    @Test
-    void buildsWithTheToolsOfMacOs() throws Exception {
-        program(bin.resolve("mv"), "[[ $1 == -hf ]] || exit 64\nshift\nexec /bin/mv -T \"$@\"\n");
+    /** A path without flock, whose tools refuse the options that only GNU's have. */
+    private Map<String, String> macOs() throws IOException {
+        for (String tool :
+                List.of("bash", "env", "dirname", "basename", "find", "mkdir", "mktemp", "touch", "rm", "cp", "ln")) {
+            program(bin.resolve(tool), "exec \"$(command -pv " + tool + ")\" \"$@\"\n");
+        }
+        program(bin.resolve("mv"), "[[ $1 == -hf ]] || exit 64\nrm -f \"$3\"\ncommand -p mv \"$2\" \"$3\"\n");
+        program(bin.resolve("readlink"), "[[ $1 != -* ]] || exit 64\ncommand -p readlink \"$@\"\n");
+        program(bin.resolve("sed"), "[[ $1 == -n && $2 != -* ]] || exit 64\ncommand -p sed \"$@\"\n");
+        program(bin.resolve("ps"), "echo /sbin/launchd\n");
+        return Map.of("PATH", bin.toString(), "BASH_COMPAT", "3.2");
+    }
 
-        assertThat(swell("check").code()).isZero();
+    @Test
+    void buildsAndRemovesUnusedBuildsWithTheToolsOfMacOs() throws Exception {
+        Map<String, String> macOs = macOs();
+        Path current = root.resolve("node/target/app/current");
         makeNewer("pom.xml");
-        assertThat(swell("check").code()).isZero();
-        assertThat(builds()).isEqualTo(2);
+
+        assertThat(end(start(macOs, "check")).code()).isZero();
+        Path used = current.toRealPath();
+        program(bin.resolve("ps"), "echo 'java -cp " + used + "/*'\n");
+        assertThat(end(start(macOs, "node")).code()).isZero();
+        Path unused = current.toRealPath();
+
+        assertThat(end(start(macOs)).out()).contains(current.toRealPath() + "/*");
+        assertThat(used).exists();
+        assertThat(unused).doesNotExist();
+    }
+
+    @Test
+    void reportsAJavaCommandWithoutAJdk() throws Exception {
+        Files.delete(jdk.resolve("release"));
+        program(jdk.resolve("bin/java"), "exit 1\n");
+
+        assertThat(swell("check").err()).contains("java -version fails: install a JDK");
+    }
+
+    @Test
+    void aBuildShowsModulesDownloadsAndErrors() throws Exception {
+        program(
+                bin.resolve("mvn"),
+                """
+                echo '[INFO] Building Swell page 1.0-SNAPSHOT        [3/9]'
+                for i in {1..150}; do echo "[INFO] Downloaded from central: $i.jar"; done
+                echo '[INFO] Building jar: page.jar'
+                echo '[ERROR] A.java: cannot find symbol'
+                exit 1
+                """);
+
+        assertThat(swell("check").err().lines().skip(1))
+                .containsExactly(
+                        "swell: [3/9] Swell page",
+                        "swell: 100 files downloaded",
+                        "[ERROR] A.java: cannot find symbol",
+                        "swell: the build failed; its messages are above");
     }
 
     @Test
