@@ -10,6 +10,7 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.DifferingNodes;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
 import java.time.Duration;
@@ -18,9 +19,11 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +71,7 @@ final class DifferingFile {
             Collection<DeploymentConfig> declared,
             ActorRef<ControllerCommand> controller,
             ActorRef<DirectoryCommand> directory) {
-        if (!declared.isEmpty() && Cluster.get(system).selfMember().hasRole(ROLE)) {
+        if (Cluster.get(system).selfMember().hasRole(ROLE)) {
             new DifferingFile(system, declared, controller, directory).checkLater();
         }
     }
@@ -96,14 +99,16 @@ final class DifferingFile {
             checkLater();
             return;
         }
-        differences(declared.iterator(), new ArrayList<>()).whenComplete((differences, failure) -> {
-            if (failure == null) { // otherwise the controller did not answer, and is asked again
-                compared = host.get();
-                setDiffers(!differences.isEmpty());
-                report(differences, host.get());
-            }
-            checkLater();
-        });
+        missingHere()
+                .thenCompose(missing -> differences(declared.iterator(), new ArrayList<>(missing)))
+                .whenComplete((differences, failure) -> {
+                    if (failure == null) { // otherwise the controller did not answer, and is asked again
+                        compared = host.get();
+                        setDiffers(!differences.isEmpty());
+                        report(differences, host.get());
+                    }
+                    checkLater();
+                });
     }
 
     /** The singleton runs on the oldest node of its role. */
@@ -112,6 +117,15 @@ final class DifferingFile {
                 .filter(member -> member.hasRole(ROLE) && member.status().equals(MemberStatus.up()))
                 .min(Member.ageOrdering())
                 .map(Member::address);
+    }
+
+    /** Deployments that would end after a fail-over to this node. */
+    private CompletionStage<List<String>> missingHere() {
+        Set<DeploymentId> own = declared.stream().map(DeploymentConfig::id).collect(Collectors.toSet());
+        return controller.status(0).thenApply(status -> status.deployments().stream()
+                .filter(it -> it.applied().isEmpty() && !own.contains(it.deployment()))
+                .map(it -> it.deployment() + " (only there)")
+                .toList());
     }
 
     /** Asks for one deployment after the other. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Two nodes that may host the controller, with different deployments in their configurations. */
 class DifferingFileTest {
 
-    private final ManagedNode first = node("", "index { max-queued-requests = 7 }");
+    private final ManagedNode first = node("", "index { max-queued-requests = 7 }, archive {}");
     private final ManagedNode second =
             node("\"" + first.system().address() + "\"", "index { max-queued-requests = 8 }, billing {}");
 
@@ -34,6 +34,7 @@ class DifferingFileTest {
         ActorSystem<Void> system = second.system();
         LoggingTestKit.warn("index.max-queued-requests (8 here, 7 there). That of "
                         + first.system().address() + " counts")
+                .withMessageRegex(".*archive \\(only there\\), billing \\(only here.*")
                 .expect(system, () -> null);
     }
 
