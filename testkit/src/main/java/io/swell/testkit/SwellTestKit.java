@@ -1,7 +1,9 @@
 package io.swell.testkit;
 
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.event.Logging;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -27,6 +29,7 @@ public final class SwellTestKit implements AutoCloseable {
     private static final Config TEST = ConfigFactory.parseString(
             """
             akka {
+              stdout-loglevel = ERROR
               remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
               cluster {
                 seed-nodes = []
@@ -114,6 +117,8 @@ public final class SwellTestKit implements AutoCloseable {
     /** Stops all replicas at once. */
     @Override
     public void close() {
+        // Akka's cluster still begins a coordinated shutdown, and warns of each task whose actor has already stopped.
+        Adapter.toClassic(system).eventStream().setLogLevel(Logging.ErrorLevel());
         system.terminate();
         system.getWhenTerminated()
                 .toCompletableFuture()
