@@ -180,8 +180,8 @@ public final class SavedState implements Closeable {
         } catch (NoSuchFileException e) {
             isRead = true;
             LOG.info(
-                    "No saved targets or manual orders on this node; using those of other nodes, or the configuration. file={}",
-                    file);
+                    "This node saves targets and manual orders in a new file; swell.cluster.state-folder sets the folder, or null for none. file={}",
+                    file.toAbsolutePath());
         } catch (DamagedState e) {
             LOG.warn(
                     "The saved targets and manual orders are damaged; using those of other nodes, or the configuration. file={} why={} movedTo={}",
