@@ -13,12 +13,15 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.NearestKey;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts Swell in an actor system, with handlers that the program creates:
@@ -34,9 +37,15 @@ public final class NodeBuilder {
     /** Has an exit code in {@code reference.conf}. */
     private record StartFailed() implements CoordinatedShutdown.Reason {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBuilder.class);
+
+    /** A program may do other work between its first handler and {@link #start}. */
+    private static final Duration START_WARNING_DELAY = Duration.ofSeconds(10);
+
     private final ActorSystem<?> system;
     private final Map<DeploymentId, RequestHandlerFactory> handlers = new LinkedHashMap<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
+    private volatile boolean startCalled;
 
     NodeBuilder(ActorSystem<?> system) {
         this.system = system;
@@ -55,7 +64,18 @@ public final class NodeBuilder {
             throw new IllegalArgumentException("a handler for " + deployment + " has already been given");
         }
         Swell.awaitStart(system, true);
+        if (handlers.size() == 1) {
+            system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
+        }
         return this;
+    }
+
+    /** A process that only runs replicas never calls {@link Swell#get}, which would report it. */
+    private void warnIfNotStarted() {
+        if (!startCalled) {
+            LOG.warn(
+                    "start() was not called, so this node runs no replicas: end Swell.node(system).handler(…) with .start()");
+        }
     }
 
     /**
@@ -78,6 +98,7 @@ public final class NodeBuilder {
      *     Jackson or Scala have a version that cannot work
      */
     public Swell start() {
+        startCalled = true;
         Swell.requireNotStarted(system);
         Swell.awaitStart(system, false);
         try {

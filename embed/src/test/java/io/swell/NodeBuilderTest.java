@@ -3,13 +3,19 @@ package io.swell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.remote.RemoteTransportException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.DeploymentHandle;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.config.InvalidConfiguration;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -126,5 +132,29 @@ class NodeBuilderTest {
         assertThatThrownBy(() -> node.handler("lookup", context -> new Lookup(Map.of())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a handler for lookup has already been given");
+    }
+
+    @Test
+    void anActorSystemWithATakenPortFailsInOneLine() throws Exception {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String config = "include \"swell-node.conf\"\nakka.remote.artery.bind.port = " + other.getLocalPort();
+
+            assertThatThrownBy(() -> system(config))
+                    .isInstanceOf(RemoteTransportException.class)
+                    .hasMessageContaining("set akka.remote.artery.bind.port to another one")
+                    .hasNoCause()
+                    .satisfies(failure -> assertThat(failure.getStackTrace()).isEmpty());
+        }
+    }
+
+    @Test
+    void warnsOfHandlersThatAreNeverStarted() throws Exception {
+        restartWith(ManualTime.config().root().render());
+        Swell.node(system).handler("lookup", context -> new Lookup(Map.of()));
+
+        LoggingTestKit.warn("start() was not called").expect(system, () -> {
+            ManualTime.get(system).timePasses(Duration.ofSeconds(11));
+            return null;
+        });
     }
 }

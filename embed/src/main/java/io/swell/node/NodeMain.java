@@ -9,15 +9,12 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
+import io.swell.node.remoting.ClusterPort;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +62,9 @@ public final class NodeMain {
         settings.recorder().file().ifPresent(NodeMain::requireRecordable);
         ManagementEndpoint.check(settings.management());
         Joining.requireSeedsNamed(SYSTEM_NAME, config);
-        requireFreePort(config.getConfig("akka.remote.artery"));
+        ClusterPort.problem(config).ifPresent(problem -> {
+            throw new BadInput(List.of(problem));
+        });
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, config);
         Swell.get(system);
         if (Joining.isToJoinItself(system)) {
@@ -73,30 +72,6 @@ public final class NodeMain {
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
         }
         return system;
-    }
-
-    /** Akka would name a taken port in two stack traces, and end the process. */
-    private static void requireFreePort(Config artery) {
-        String host = either(artery, "hostname");
-        String port = either(artery, "port");
-        try (ServerSocket socket = new ServerSocket()) {
-            // Akka knows names for this machine's own address, such as <getHostAddress>.
-            InetAddress address = host.startsWith("<") ? InetAddress.getLocalHost() : InetAddress.getByName(host);
-            socket.bind(new InetSocketAddress(address, Integer.parseInt(port)));
-        } catch (BindException e) {
-            throw BadInput.of(
-                    "akka.remote.artery.canonical",
-                    "must be an address of this machine with a free port",
-                    host + ":" + port);
-        } catch (IOException e) {
-            // Akka finds out, and says why.
-        }
-    }
-
-    /** Where the node listens, if that is not where others reach it. */
-    private static String either(Config artery, String key) {
-        String bound = artery.getString("bind." + key);
-        return bound.isEmpty() ? artery.getString("canonical." + key) : bound;
     }
 
     private static void requireRecordable(Path file) {

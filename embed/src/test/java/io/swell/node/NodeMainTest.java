@@ -17,9 +17,9 @@ class NodeMainTest {
 
             assertThatThrownBy(() -> NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(port))))
                     .isInstanceOf(BadInput.class)
-                    .hasMessage(
-                            "akka.remote.artery.canonical must be an address of this machine with a free port, was: 127.0.0.1:"
-                                    + other.getLocalPort());
+                    .hasMessage("cannot listen at 127.0.0.1:" + other.getLocalPort()
+                            + ": end the process that has this port, or set"
+                            + " akka.remote.artery.canonical.port to another one (0 takes any free port)");
         }
     }
 }

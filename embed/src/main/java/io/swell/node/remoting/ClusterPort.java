@@ -1,0 +1,76 @@
+package io.swell.node.remoting;
+
+import akka.actor.ActorSystem;
+import akka.event.EventStream;
+import akka.event.slf4j.Slf4jLoggingFilter;
+import akka.remote.RemoteTransportException;
+import com.typesafe.config.Config;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+
+/** Checks the port for other nodes before Akka opens it. Akka reports a taken one in three stack traces, without the key. */
+public final class ClusterPort {
+
+    /**
+     * Akka's logging filter for SLF4J, which also runs the check. A program creates its actor system before it calls Swell, and
+     * extensions are loaded after the port is opened; the filter that {@code swell-node.conf} names is created before that.
+     */
+    public static final class CheckingFilter extends Slf4jLoggingFilter {
+
+        /** @throws RemoteTransportException as Akka would a moment later, but in one line */
+        public CheckingFilter(ActorSystem.Settings settings, EventStream events) {
+            super(settings, events);
+            Optional<String> problem = settings.HasCluster() ? problem(settings.config()) : Optional.empty();
+            if (problem.isPresent()) {
+                RemoteTransportException refusal = new RemoteTransportException(problem.get(), null);
+                refusal.setStackTrace(new StackTraceElement[0]);
+                throw refusal;
+            }
+        }
+    }
+
+    private static final String ARTERY = "akka.remote.artery.";
+
+    private ClusterPort() {}
+
+    /** Why a node with this configuration cannot listen on this machine, and what to do; empty if it can. */
+    public static Optional<String> problem(Config config) {
+        String hostKey = keyOf(config, "hostname");
+        String portKey = keyOf(config, "port");
+        String host = config.getString(hostKey);
+        int port = config.getInt(portKey);
+        if (port < 0 || port > 65_535) {
+            return Optional.of(portKey + " must be from 0 to 65535, was: " + port);
+        }
+        if (!config.getString(ARTERY + "transport").endsWith("tcp") || !isRefused(host, port)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isRefused(host, 0)
+                        ? hostKey + " must be an address of this machine, was: " + host
+                        : "cannot listen at " + host + ":" + port + ": end the process that has this port, or set "
+                                + portKey + " to another one (0 takes any free port)");
+    }
+
+    /** Whether the operating system refuses to open this TCP port. */
+    public static boolean isRefused(String host, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            // Akka has names for this machine's own address, such as <getHostAddress>.
+            InetAddress address = host.startsWith("<") ? InetAddress.getLocalHost() : InetAddress.getByName(host);
+            socket.bind(new InetSocketAddress(address, port));
+            return false;
+        } catch (IOException e) {
+            return e instanceof BindException; // Akka reports other failures, such as an unknown name
+        }
+    }
+
+    /** A node listens where others reach it, unless {@code bind} is set. */
+    private static String keyOf(Config config, String name) {
+        String bind = ARTERY + "bind." + name;
+        return config.getString(bind).isEmpty() ? ARTERY + "canonical." + name : bind;
+    }
+}
