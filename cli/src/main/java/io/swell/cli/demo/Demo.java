@@ -70,7 +70,7 @@ public final class Demo {
         List<MemberProcess> members = new ArrayList<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupted = true, "note-interruption"));
         int pagePort = isFree(DemoNode.USUAL_PAGE_PORT) ? DemoNode.USUAL_PAGE_PORT : ports[DemoNode.PROCESSES];
-        out.println("Starting " + DemoNode.PROCESSES + " JVMs; watch them at http://127.0.0.1:" + pagePort);
+        out.println("Starting " + DemoNode.PROCESSES + " JVMs");
         out.flush();
         ActorSystem<Void> system = null;
         try {
@@ -100,13 +100,20 @@ public final class Demo {
                 },
                 START_LIMIT,
                 "the processes did not form a cluster with all replicas");
+        out.println("Watch them at " + run.page());
+        out.flush();
         observer.observe(run.status());
         long startMillis = System.currentTimeMillis();
         long startNanos = System.nanoTime();
         run.begin();
-        DemoSummary summary = watch(run, members, startMillis, startNanos);
+        DemoDisplay display = DemoDisplay.open(out, environment);
+        DemoSummary summary = watch(run, members, display, startMillis, startNanos);
         out.println();
-        SummaryText.lines(summary, observer.events(), startMillis).forEach(out::println);
+        SummaryText.lines(summary).forEach(out::println);
+        if (!display.keepsEvents()) {
+            out.println();
+            SummaryText.events(observer.events(), startMillis).forEach(out::println);
+        }
         options.record().ifPresent(file -> out.println("Load recorded  " + file + ".1 to ." + DemoNode.PROCESSES));
         out.flush();
         options.json().ifPresent(file -> write(file, summary));
@@ -125,9 +132,10 @@ public final class Demo {
         out.flush();
     }
 
-    private DemoSummary watch(DemoRun run, List<MemberProcess> members, long startMillis, long startNanos) {
+    private DemoSummary watch(
+            DemoRun run, List<MemberProcess> members, DemoDisplay display, long startMillis, long startNanos) {
         long loadNanos = TimeUnit.SECONDS.toNanos(options.seconds());
-        try (DemoDisplay display = DemoDisplay.open(out, environment)) {
+        try (display) {
             while (true) {
                 DemoRun.pause(STATUS_INTERVAL);
                 membersLive(members);
@@ -135,16 +143,18 @@ public final class Demo {
                 Progress progress = run.progress();
                 observer.observe(status);
                 long elapsedNanos = System.nanoTime() - startNanos;
+                boolean finished = progress.done() && progress.counts().addsUp();
+                boolean isLast =
+                        elapsedNanos >= loadNanos && (finished || elapsedNanos > loadNanos + FINISH_LIMIT.toNanos());
                 display.show(new DemoView(
                         status,
                         progress.counts(),
                         progress.handles(),
-                        observer.events(),
+                        isLast && !display.keepsEvents() ? List.of() : observer.events(),
                         startMillis,
                         elapsedNanos / 1_000,
                         loadNanos / 1_000));
-                boolean finished = progress.done() && progress.counts().addsUp();
-                if (elapsedNanos >= loadNanos && (finished || elapsedNanos > loadNanos + FINISH_LIMIT.toNanos())) {
+                if (isLast) {
                     return summary(progress, elapsedNanos / 1e9);
                 }
             }

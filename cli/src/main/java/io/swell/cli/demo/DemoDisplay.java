@@ -11,6 +11,9 @@ interface DemoDisplay extends AutoCloseable {
 
     void show(DemoView view);
 
+    /** Whether all scale events stay in the output; otherwise the summary lists them. */
+    boolean keepsEvents();
+
     /** Restores the terminal. Nothing is shown afterwards. */
     @Override
     void close();

@@ -5,6 +5,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,15 +29,18 @@ public final class DemoObserver {
 
     /** Messages are counted from the first status. */
     public void observe(ClusterStatus status) {
+        List<ScaleEvent> unseen = new ArrayList<>();
         status.deployments()
-                .forEach(deployment -> events.addAll(deployments
+                .forEach(deployment -> unseen.addAll(deployments
                         .computeIfAbsent(deployment.deployment(), ObservedDeployment::new)
                         .observe(deployment)));
+        unseen.sort(Comparator.comparingLong(ScaleEvent::atMillis));
+        events.addAll(unseen);
         processes = Math.max(processes, status.processes().size());
         countMessages(status);
     }
 
-    /** Every change of a target so far, in the order they were seen. */
+    /** Every change of a target so far, oldest first. */
     List<ScaleEvent> events() {
         return List.copyOf(events);
     }

@@ -7,6 +7,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import io.swell.Swell;
 import io.swell.cli.demo.DemoDriver.Progress;
 import io.swell.shared.protocol.ClusterStatus;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,11 @@ final class DemoRun {
         } catch (DemoFailure e) {
             return false;
         }
+    }
+
+    /** The address of the live page, once it answers. */
+    URI page() {
+        return await(Swell.get(system).management().orElseThrow().toCompletableFuture(), "the live page");
     }
 
     void begin() {

@@ -54,6 +54,11 @@ final class LiveTable implements DemoDisplay {
     }
 
     @Override
+    public boolean keepsEvents() {
+        return false;
+    }
+
+    @Override
     public synchronized void close() {
         if (!closed && drawn > 0) {
             out.print(SHOW_CURSOR);

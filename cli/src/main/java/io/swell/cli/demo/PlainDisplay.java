@@ -37,6 +37,11 @@ final class PlainDisplay implements DemoDisplay {
     }
 
     @Override
+    public boolean keepsEvents() {
+        return true;
+    }
+
+    @Override
     public synchronized void close() {
         closed = true;
     }

@@ -12,12 +12,8 @@ final class SummaryText {
 
     private SummaryText() {}
 
-    /**
-     * The lines to print at the end.
-     *
-     * @param startMillis wall time at which the load began, milliseconds since 1970
-     */
-    static List<String> lines(DemoSummary summary, List<ScaleEvent> events, long startMillis) {
+    /** The lines to print at the end. */
+    static List<String> lines(DemoSummary summary) {
         List<String> lines = new ArrayList<>();
         lines.add("Requests  " + requests(summary.requests()));
         lines.add("Messages  " + messages(summary));
@@ -32,7 +28,12 @@ final class SummaryText {
                         each.maxRunning(),
                         String.join(" ", each.hosts())));
         lines.addAll(table.lines());
-        lines.add("");
+        return lines;
+    }
+
+    /** @param startMillis wall time at which the load began, milliseconds since 1970 */
+    static List<String> events(List<ScaleEvent> events, long startMillis) {
+        List<String> lines = new ArrayList<>();
         lines.add(events.isEmpty() ? "No scale events" : "Scale events");
         events.stream().limit(MOST_EVENTS).forEach(event -> lines.add("  " + event(event, startMillis)));
         if (events.size() > MOST_EVENTS) {

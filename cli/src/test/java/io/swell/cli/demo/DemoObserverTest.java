@@ -99,4 +99,13 @@ class DemoObserverTest {
 
         assertThat(observer.messages()).isEqualTo(messages(37, 7, 1));
     }
+
+    @Test
+    void ordersTheEventsOfAllDeploymentsByTime() {
+        observer.observe(Statuses.of(
+                running("a", 1, ONE, decision(10, 1, 2), decision(30, 2, 3)),
+                running("b", 1, ONE, decision(20, 1, 2))));
+
+        assertThat(observer.events()).extracting(ScaleEvent::atMillis).containsExactly(10L, 20L, 30L);
+    }
 }

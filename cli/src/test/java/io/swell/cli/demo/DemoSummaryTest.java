@@ -55,7 +55,8 @@ class DemoSummaryTest {
         ScaleEvent up = new ScaleEvent(new DeploymentId("checkout"), 1_012_340, 1, 3, "8.1 ongoing want 2.7");
         ScaleEvent down = new ScaleEvent(new DeploymentId("checkout"), 1_030_000, 3, 1, "quiet for 4 s");
 
-        assertThat(String.join("\n", SummaryText.lines(SUMMARY, List.of(up, down), 1_000_000)))
+        assertThat(String.join("\n", SummaryText.lines(SUMMARY)) + "\n\n"
+                        + String.join("\n", SummaryText.events(List.of(up, down), 1_000_000)))
                 .isEqualTo(
                         """
                         Requests  3,456 sent = 3,450 completed + 4 rejected + 2 expired + 0 failed
@@ -73,10 +74,10 @@ class DemoSummaryTest {
     void shortensALongListOfEvents() {
         ScaleEvent event = new ScaleEvent(new DeploymentId("a"), 0, 1, 2, "why");
 
-        List<String> lines = SummaryText.lines(SUMMARY, Collections.nCopies(50, event), 0);
+        List<String> lines = SummaryText.events(Collections.nCopies(50, event), 0);
 
         assertThat(lines).endsWith("  … and 10 more");
         assertThat(lines.stream().filter(line -> line.contains("a 1 → 2"))).hasSize(40);
-        assertThat(SummaryText.lines(SUMMARY, List.of(), 0)).endsWith("No scale events");
+        assertThat(SummaryText.events(List.of(), 0)).endsWith("No scale events");
     }
 }
