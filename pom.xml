@@ -28,6 +28,7 @@
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>
+    <module>pekko</module>
   </modules>
 
   <properties>

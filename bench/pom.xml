@@ -16,6 +16,8 @@
     <maven.source.skip>true</maven.source.skip>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <pekko.version>${pekko-node.version}</pekko.version>
+    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <dependency>

@@ -23,6 +23,13 @@
     <akka-http.version>10.5.3</akka-http.version>
     <!-- The last one that is wholly served, and Apache-2.0 as well by now; its nodes find each other without seed nodes. -->
     <akka-management.version>1.4.0</akka-management.version>
+    <!-- The build for Pekko has these in place of the three above. -->
+    <pekko.version>1.7.0</pekko.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
+    <pekko-management.version>1.1.1</pekko-management.version>
+    <!-- For `swell node`: all parts of Pekko must have one version, and discovery is wholly served up to these. -->
+    <pekko-node.version>1.2.1</pekko-node.version>
+    <pekko-node-http.version>1.3.0</pekko-node-http.version>
     <jackson.version>2.22.4</jackson.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <scala.version>2.13.18</scala.version>

@@ -37,12 +37,6 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-http-core_${scala.binary}</artifactId>
     </dependency>
-    <!-- For swell-discovery.conf: a service that includes it names the library itself. -->
-    <dependency>
-      <groupId>com.lightbend.akka.management</groupId>
-      <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-test-support</artifactId>

@@ -1,4 +1,4 @@
-package io.swell.node.membership;
+package io.swell.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,5 @@
+/** The step of the build that turns Swell's sources into those for Apache Pekko. */
+@NullMarked
+package io.swell.pekko;
+
+import org.jspecify.annotations.NullMarked;
