@@ -32,9 +32,10 @@ final class RenameRules {
                 .map(artifact -> artifact.substring("swell-".length()))
                 .collect(Collectors.joining("|"));
         rules = List.of(
-                // Swell's artifacts, their jars, the archive and the image. swell-node.conf keeps its name.
+                // Swell's artifacts, jars, archive and image. swell-node is also a file and a name in Kubernetes.
                 new Rule("(<artifactId>|io\\.swell:|<image>|<finalName>)swell\\b", "$1swell-pekko"),
-                new Rule("\\bswell-(" + parts + ")(?=-[*\\d]|[^-.\\w]|\\.\\s)", "swell-pekko-$1"),
+                new Rule("\\bswell-(" + parts + ")(?=-[*\\d])", "swell-pekko-$1"),
+                new Rule("\\bswell-(?!node)(" + parts + ")(?![-\\w])", "swell-pekko-$1"),
                 new Rule("\\bswell-(?=\\$\\{project\\.version}|VERSION|image\\.tar)", "swell-pekko-"),
                 // Libraries. bom/pom.xml has the versions of both.
                 new Rule("<exclude>com\\..*akka.*,\\)</exclude>", ""), // limits that Akka's licence sets

@@ -37,6 +37,7 @@ class RenameRulesTest {
             strings = {
                 "include \"swell-node.conf\"",
                 "swell-state 1",
+                "kubectl scale deployment swell-node --replicas 3",
                 "spawn(\"swell-page-overview\")",
                 "import io.swell.Swell;",
                 "Akka and Pekko cannot be mixed",
