@@ -7,24 +7,31 @@ import { clock, minute, number } from "./format.js";
 /** @typedef {import("./types.js").Column} Column */
 
 /**
+ * @template {string} Name
  * @typedef {object} Line
- * @property {string} name
+ * @property {string} label
  * @property {string} color a custom property of the style sheet
  * @property {"line" | "step" | "none"} [path]
  * @property {string} [fill] a custom property: shaded down to zero
- * @property {number} [down] shaded with `fill` down to the line this many places further instead
+ * @property {Name} [downTo] shaded with `fill` down to this line instead
  * @property {number[]} [dash]
  * @property {boolean} [rare] hidden in the key while it has no values
- * @property {(value: number) => string} [format]
- * @property {(index: number) => number | null | undefined} [value] value for the key, if it differs from the drawn one
  */
 
 /**
+ * @typedef {object} Series the data of a line
+ * @property {Column} drawn
+ * @property {Column} [values] for the key, if they differ from the drawn ones
+ * @property {number | null} [now] for the key while there is no crosshair
+ */
+
+/**
+ * @template {string} Name
  * @typedef {object} More
  * @property {(value: number) => string} [format] format of its scale
  * @property {boolean} [whole] whether values are whole numbers
  * @property {number[]} [steps] possible distances between the lines of its scale
- * @property {number[]} [keys] indexes of the lines, in the order of the key
+ * @property {Name[]} [keys] the lines, in the order of the key
  */
 
 /**
@@ -54,7 +61,7 @@ function css(name) {
 
 /** Several charts, one below the other. */
 export class ChartStack {
-  /** @type {Chart[]} */
+  /** @type {Chart<any>[]} */
   charts = [];
   /** @type {number | null} seconds since 1970 */
   marked = null;
@@ -78,10 +85,12 @@ export class ChartStack {
   /**
    * Adds one below the others.
    *
+   * @template {string} Name
    * @param {string} title
    * @param {number} height
-   * @param {Line[]} lines
-   * @param {More} [more]
+   * @param {Record<Name, Line<NoInfer<Name>>>} lines later ones are drawn over earlier ones
+   * @param {More<NoInfer<Name>>} [more]
+   * @returns {Chart<Name>}
    */
   add(title, height, lines, more = {}) {
     const chart = new Chart(this, title, height, lines, more);
@@ -119,6 +128,7 @@ export class ChartStack {
   }
 }
 
+/** @template {string} Name */
 class Chart {
   /** @type {uPlot | null} */
   plot = null;
@@ -128,25 +138,27 @@ class Chart {
   marks = [];
   /** @type {number | null | undefined} */
   pointed = null;
-  /** @type {Column} values for the key while there is no crosshair */
-  now = [];
+  /** @type {Record<Name, Series> | null} */
+  series = null;
 
   /**
    * @param {ChartStack} stack
    * @param {string} title
    * @param {number} height
-   * @param {Line[]} lines
-   * @param {More} more
+   * @param {Record<Name, Line<Name>>} lines
+   * @param {More<Name>} more
    */
   constructor(stack, title, height, lines, more) {
     this.stack = stack;
     this.height = height;
-    this.lines = lines;
     this.more = more;
-    this.values = lines.map(() => h("b"));
-    this.keys = lines.map((line, i) =>
-      h("span", { class: "key" }, h("i", { class: "swatch " + line.color.slice(2) }), line.name, " ", this.values[i]),
-    );
+    this.names = /** @type {Name[]} */ (Object.keys(lines));
+    this.lines = this.names.map((name) => {
+      const { label, color } = lines[name];
+      const value = h("b");
+      const key = h("span", { class: "key" }, h("i", { class: "swatch " + color.slice(2) }), label, " ", value);
+      return { ...lines[name], name, value, key };
+    });
     this.canvas = h("div", { class: "plot", role: "img", "aria-label": title + " over time" });
     this.element = h(
       "figure",
@@ -155,7 +167,7 @@ class Chart {
         "figcaption",
         {},
         h("strong", {}, title),
-        ...(more.keys ?? lines.map((_line, i) => i)).map((i) => this.keys[i]),
+        ...(more.keys ?? this.names).map((name) => this.lines[this.names.indexOf(name)].key),
       ),
       this.canvas,
     );
@@ -165,15 +177,14 @@ class Chart {
    * Shows other data.
    *
    * @param {number[]} at
-   * @param {Column[]} columns one for each line
-   * @param {Column} now latest values, one for each line
+   * @param {Record<Name, Series>} series
    * @param {Mark[]} [marks]
    */
-  set(at, columns, now, marks = []) {
-    this.columns = [at, ...columns];
-    this.now = now;
+  set(at, series, marks = []) {
+    this.columns = [at, ...this.names.map((name) => series[name].drawn)];
+    this.series = series;
     this.marks = marks;
-    this.lines.forEach((line, i) => (this.keys[i].hidden = line.rare === true && columns[i].every((value) => value === null)));
+    this.lines.forEach((line) => (line.key.hidden = line.rare === true && series[line.name].drawn.every((value) => value === null)));
     if (!this.plot) {
       this.plot = this.draw();
     }
@@ -186,9 +197,10 @@ class Chart {
   tell(index) {
     this.pointed = index;
     const at = index ?? -1;
-    this.lines.forEach((line, i) => {
-      const value = at < 0 ? this.now[i] : line.value ? line.value(at) : this.columns[i + 1]?.[at];
-      say(this.values[i], value === null || value === undefined ? "–" : (line.format ?? this.more.format ?? number)(value));
+    this.lines.forEach((line) => {
+      const series = this.series?.[line.name];
+      const value = at < 0 ? series?.now : (series?.values ?? series?.drawn)?.[at];
+      say(line.value, value === null || value === undefined ? "–" : (this.more.format ?? number)(value));
     });
   }
 
@@ -253,15 +265,15 @@ class Chart {
             stroke: line.path === "none" ? undefined : () => css(line.color),
             width: line.path === "none" ? 0 : 1.6,
             dash: line.dash,
-            fill: line.fill && !line.down ? () => css(/** @type {string} */ (line.fill)) : undefined,
+            fill: line.fill && !line.downTo ? () => css(/** @type {string} */ (line.fill)) : undefined,
             paths: line.path === "line" ? undefined : uPlot.paths.stepped?.({ align: 1 }),
             points: { show: false },
             spanGaps: false,
           })),
         ],
         bands: this.lines.flatMap((line, i) =>
-          line.down && line.fill
-            ? [{ series: /** @type {[number, number]} */ ([i + 1, i + 1 + line.down]), fill: () => css(/** @type {string} */ (line.fill)) }]
+          line.downTo && line.fill
+            ? [{ series: /** @type {[number, number]} */ ([i + 1, this.names.indexOf(line.downTo) + 1]), fill: () => css(/** @type {string} */ (line.fill)) }]
             : [],
         ),
         hooks: {

@@ -3,7 +3,7 @@
 import { ChartStack } from "./charts.js";
 import { fill, h, say } from "./dom.js";
 import { because, count, duration, isByHand, moment, number, plural } from "./format.js";
-import { thinned } from "./history.js";
+import { playedAt, targets, thinned, waitsAt, withoutZeros } from "./history.js";
 import { orders } from "./orders.js";
 import { requests } from "./requests.js";
 import { whatIf } from "./what-if.js";
@@ -58,49 +58,52 @@ export function deployment(name) {
   /** @type {string | null} */
   let chosen = null;
 
-  /** @type {(Column | undefined)[]} */
-  let shown = [];
-  /** @param {number} column */
-  const of = (column) => (/** @type {number} */ index) => shown[column]?.[index];
-
   const load = stack.add(
     "Requests at once",
     190,
-    [
-      { name: "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
-      { name: "waiting", color: "--queue", path: "line", fill: "--queue", down: 1, value: of(0) },
-      { name: "running", color: "--load", path: "line", fill: "--load-fill" },
-    ],
-    { keys: [2, 1, 0] },
+    {
+      capacity: { label: "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
+      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "running" },
+      running: { label: "running", color: "--load", path: "line", fill: "--load-fill" },
+    },
+    { keys: ["running", "waiting", "capacity"] },
   );
   const waiting = stack.add(
     "Wait for a replica",
     90,
-    [
-      { name: "99 % within", color: "--queue", fill: "--bad-fill", down: 1 },
-      { name: "promised", color: "--text", dash: [5, 4], rare: true },
-      { name: "half within", color: "--load" },
-    ],
-    { format: duration, steps: [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 300, 600], keys: [2, 0, 1] },
+    {
+      p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
+      promised: { label: "promised", color: "--text", dash: [5, 4], rare: true },
+      p50: { label: "half within", color: "--load" },
+    },
+    {
+      format: duration,
+      steps: [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 300, 600],
+      keys: ["p50", "p99", "promised"],
+    },
   );
   const replicas = stack.add(
     "Replicas",
     130,
-    [
-      { name: "draining", color: "--ghost", fill: "--ghost-fill", down: 1, value: of(1) },
-      { name: "starting", color: "--queue", fill: "--queue-fill", down: 2, value: of(2) },
-      { name: "target", color: "--text", dash: [5, 4] },
-      { name: "running", color: "--good", fill: "--good-fill" },
-      { name: "what if", color: "--what-if", rare: true },
-    ],
-    { whole: true, steps: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 50_000], keys: [3, 2, 1, 0, 4] },
+    {
+      draining: { label: "draining", color: "--ghost", fill: "--ghost-fill", downTo: "starting" },
+      starting: { label: "starting", color: "--queue", fill: "--queue-fill", downTo: "running" },
+      target: { label: "target", color: "--text", dash: [5, 4] },
+      running: { label: "running", color: "--good", fill: "--good-fill" },
+      whatIf: { label: "what if", color: "--what-if", rare: true },
+    },
+    {
+      whole: true,
+      steps: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 50_000],
+      keys: ["running", "target", "starting", "draining", "whatIf"],
+    },
   );
-  const rates = stack.add("Requests per second", 90, [
-    { name: "all", color: "--load", path: "line" },
-    { name: "late", color: "--queue", path: "line", value: of(3) },
-    { name: "failed", color: "--bad", path: "line", value: of(4) },
-    { name: "rejected", color: "--ghost", path: "line", value: of(5) },
-  ]);
+  const rates = stack.add("Requests per second", 90, {
+    all: { label: "all", color: "--load", path: "line" },
+    late: { label: "late", color: "--queue", path: "line" },
+    failed: { label: "failed", color: "--bad", path: "line" },
+    rejected: { label: "rejected", color: "--ghost", path: "line" },
+  });
 
   const ranges = Object.entries(RANGES).map(([label, seconds]) =>
     h(
@@ -168,39 +171,42 @@ export function deployment(name) {
       held(columns[0].map((value, i) => (value === null ? null : columns.reduce((total, column) => total + (column[i] ?? 0), 0))));
 
     stack.show(Math.max(history.at[first], history.until - length), history.until);
-    const faults = [history.late, history.failures, history.rejections];
-    shown = [history.queued, history.draining, history.starting, ...faults].map(held);
+    const { observed } = status;
     const slots = settings?.slots ?? 0;
-    load.set(at, [
-      held(history.running.map((value) => (value === null ? null : value * slots))),
-      sum(history.working, history.queued),
-      held(history.working),
-    ], [status.observed.running * slots, status.queued, status.ongoing - status.queued]);
+    load.set(at, {
+      capacity: { drawn: held(history.running.map((value) => (value === null ? null : value * slots))), now: observed.running * slots },
+      waiting: { drawn: sum(history.working, history.queued), values: held(history.queued), now: status.queued },
+      running: { drawn: held(history.working), now: status.ongoing - status.queued },
+    });
+    /** @param {Column} values @param {Column} [drawn] */
+    const series = (values, drawn = values) => ({ drawn, values, now: values.at(-1) });
     const waited = at.map((time) => waitsAt(waits, time));
-    const promised = settings?.promisedWait ?? null;
     waiting.element.hidden = waits.length === 0;
-    waiting.set(
-      at,
-      [waited.map((step) => step?.p99Seconds ?? null), at.map(() => promised), waited.map((step) => step?.p50Seconds ?? null)],
-      [waited.at(-1)?.p99Seconds ?? null, promised, waited.at(-1)?.p50Seconds ?? null],
-    );
+    waiting.set(at, {
+      p99: series(waited.map((step) => step?.p99Seconds ?? null)),
+      promised: series(at.map(() => settings?.promisedWait ?? null)),
+      p50: series(waited.map((step) => step?.p50Seconds ?? null)),
+    });
+    const changes = status.decisions.filter(isChange);
     replicas.set(
       at,
-      [
-        sum(history.running, history.starting, history.draining),
-        sum(history.running, history.starting),
-        held(targets(history, status.decisions)),
-        held(history.running),
-        at.map((time) => playedAt(played, time)),
-      ],
-      [status.observed.draining, status.observed.starting, status.target, status.observed.running, played?.changed.replicas.at(-1) ?? null],
-      status.decisions.filter(isChange).map((decision) => ({ at: Date.parse(decision.at) / 1000, value: decision.after })),
+      {
+        draining: { drawn: sum(history.running, history.starting, history.draining), values: held(history.draining), now: observed.draining },
+        starting: { drawn: sum(history.running, history.starting), values: held(history.starting), now: observed.starting },
+        target: { drawn: held(targets(history, changes)), now: status.target },
+        running: { drawn: held(history.running), now: observed.running },
+        whatIf: { drawn: at.map((time) => playedAt(played, time)), now: played?.changed.replicas.at(-1) },
+      },
+      changes.map((decision) => ({ at: Date.parse(decision.at) / 1000, value: decision.after })),
     );
-    rates.set(
-      at,
-      [history.arrivals, ...faults.map(withoutZeros)].map(held),
-      [history.arrivals, ...faults].map((column) => column[column.length - 1] ?? null),
-    );
+    /** @param {Column} column */
+    const faults = (column) => series(held(column), held(withoutZeros(column)));
+    rates.set(at, {
+      all: series(held(history.arrivals)),
+      late: faults(history.late),
+      failed: faults(history.failures),
+      rejected: faults(history.rejections),
+    });
   }
 
   /** @param {string | null} at */
@@ -316,27 +322,6 @@ function headline(before, after) {
   return before === after ? `holds ${count(after)}` : `${count(before)} → ${count(after)}`;
 }
 
-/**
- * The target in each step. The history has its mean, which is no whole number where the target changed; there, the last
- * decision counts.
- *
- * @param {import("./types.js").History} history
- * @param {import("./types.js").Decision[]} decisions oldest first
- * @returns {Column}
- */
-function targets(history, decisions) {
-  const target = [...history.target];
-  for (const decision of decisions.filter(isChange)) {
-    const at = Date.parse(decision.at) / 1000;
-    const next = history.at.findIndex((start) => start > at);
-    const i = (next === -1 ? history.at.length : next) - 1;
-    if (i >= 0 && target[i] !== null) {
-      target[i] = decision.after;
-    }
-  }
-  return target;
-}
-
 /** @param {import("./types.js").Applied} latest */
 function applied({ at, trial, why }) {
   switch (trial) {
@@ -352,37 +337,4 @@ function applied({ at, trial, why }) {
 /** @param {string} text */
 function sentence(text) {
   return text.charAt(0).toUpperCase() + text.slice(1) + ".";
-}
-
-/**
- * Removes zeros from a line, except beside other values.
- *
- * @param {Column} column
- * @returns {Column}
- */
-function withoutZeros(column) {
-  return column.map((value, i) => (value || column[i - 1] || column[i + 1] ? value : null));
-}
-
-/**
- * How long requests waited at a time. The latest step is used for up to 20 s after its end, until the next one arrives.
- *
- * @param {import("./types.js").Waits[]} waits
- * @param {number} time
- */
-function waitsAt(waits, time) {
-  const next = waits.findIndex((step) => Date.parse(step.at) / 1000 > time);
-  const step = waits.at(next === -1 ? -1 : next - 1);
-  return next !== 0 && step && time < Date.parse(step.at) / 1000 + step.seconds + (next === -1 ? 20 : 0) ? step : undefined;
-}
-
-/**
- * Replicas of the replay at a time.
- *
- * @param {import("./types.js").Played | null} played
- * @param {number} time
- */
-function playedAt(played, time) {
-  const next = played?.at.findIndex((at) => at > time) ?? 0;
-  return played && next !== 0 && (next > 0 || time < played.at[played.at.length - 1] + 20) ? played.changed.replicas.at(next - 1) ?? null : null;
 }

@@ -45,3 +45,60 @@ export function thinned(history, span) {
     draining: means(history.draining),
   };
 }
+
+/**
+ * The target in each step. The history has its mean, which is no whole number where the target changed; there, the last
+ * decision counts.
+ *
+ * @param {History} history
+ * @param {import("./types.js").Decision[]} changes oldest first
+ * @returns {Column}
+ */
+export function targets(history, changes) {
+  const target = [...history.target];
+  for (const decision of changes) {
+    const at = Date.parse(decision.at) / 1000;
+    const next = history.at.findIndex((start) => start > at);
+    const i = (next === -1 ? history.at.length : next) - 1;
+    if (i >= 0 && target[i] !== null) {
+      target[i] = decision.after;
+    }
+  }
+  return target;
+}
+
+/**
+ * Removes zeros from a line, except beside other values.
+ *
+ * @param {Column} column
+ * @returns {Column}
+ */
+export function withoutZeros(column) {
+  return column.map((value, i) => (value || column[i - 1] || column[i + 1] ? value : null));
+}
+
+/**
+ * How long requests waited at a time. The latest step is used for up to 20 s after its end, until the next one arrives.
+ *
+ * @param {import("./types.js").Waits[]} waits
+ * @param {number} time
+ */
+export function waitsAt(waits, time) {
+  const next = waits.findIndex((step) => Date.parse(step.at) / 1000 > time);
+  const step = waits.at(next === -1 ? -1 : next - 1);
+  return next !== 0 && step && time < Date.parse(step.at) / 1000 + step.seconds + (next === -1 ? 20 : 0) ? step : undefined;
+}
+
+/**
+ * Replicas of the replay at a time.
+ *
+ * @param {import("./types.js").Played | null} played
+ * @param {number} time
+ */
+export function playedAt(played, time) {
+  const next = played?.at.findIndex((at) => at > time) ?? 0;
+  if (!played || next === 0 || time >= played.at[played.at.length - 1] + 20) {
+    return null;
+  }
+  return played.changed.replicas.at(next === -1 ? -1 : next - 1) ?? null;
+}

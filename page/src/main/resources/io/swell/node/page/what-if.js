@@ -87,7 +87,7 @@ export function whatIf(name, drawn) {
  * @param {string} key
  * @param {string} now
  */
-function proposal(key, now) {
+export function proposal(key, now) {
   const [, digits, unit] = /^([\d.]+)([a-z]*)$/.exec(now) ?? [];
   if (digits === undefined) {
     return key === "slo.wait" ? "500ms" : "";
