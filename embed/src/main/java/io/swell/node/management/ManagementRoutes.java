@@ -23,9 +23,13 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.OrderAnswer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,6 +67,9 @@ final class ManagementRoutes {
 
     /** Health checks need no token. They only tell whether the node works. */
     private static final Set<String> PROBES = Set.of("/alive", "/ready");
+
+    /** The artifacts whose {@link ManagementPart}s have these paths. */
+    private static final Map<String, String> OPTIONAL_PATHS = Map.of("/", "swell-page", "/metrics", "swell-prometheus");
 
     private static final Set<String> LOGIN = Set.of("/login", "/logout");
 
@@ -324,6 +331,13 @@ final class ManagementRoutes {
             if (needsToken && LoginPage.isFor(request)) {
                 return login.form(refusal.status(), "");
             }
+            if (refusal.status().equals(StatusCodes.NOT_FOUND)
+                    && LoginPage.isFor(request)
+                    && OPTIONAL_PATHS.containsKey(request.getUri().path())) {
+                return HttpResponse.create()
+                        .withStatus(refusal.status())
+                        .withEntity("Swell: " + refusal.sentence() + "\n");
+            }
             HttpResponse response = JsonResponses.error(refusal.status(), refusal.sentence());
             if (refusal.status().equals(StatusCodes.SERVICE_UNAVAILABLE)) {
                 return response.addHeader(RawHeader.create("Retry-After", "1"));
@@ -356,12 +370,34 @@ final class ManagementRoutes {
     }
 
     private static Refusal notFound(HttpRequest request) {
+        String artifact = OPTIONAL_PATHS.get(request.getUri().path());
+        if (artifact != null) {
+            return new Refusal(
+                    StatusCodes.NOT_FOUND,
+                    "this page needs one more dependency; add it to your pom.xml and restart:\n"
+                            + "<dependency><groupId>io.swell</groupId><artifactId>" + artifact
+                            + "</artifactId><version>" + version() + "</version></dependency>");
+        }
         return new Refusal(
                 StatusCodes.NOT_FOUND,
                 BadInput.describe(
                         "path",
                         "must be /deployments, /deployments/NAME or /deployments/NAME/ with requests, call, example, scale, pause or resume",
                         request.getUri().path()));
+    }
+
+    /** From Maven's file and not from the manifest, which is the application's in a merged jar. */
+    private static String version() {
+        Properties artifact = new Properties();
+        try (InputStream in =
+                ManagementRoutes.class.getResourceAsStream("/META-INF/maven/io.swell/swell/pom.properties")) {
+            if (in != null) {
+                artifact.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return artifact.getProperty("version", "YOUR-VERSION-OF-SWELL");
     }
 
     private static Throwable unwrapped(Throwable failure) {

@@ -46,6 +46,19 @@ class ManagementEndpointTest {
     }
 
     @Test
+    void namesTheDependencyThatThePageOrTheMetricsNeed() throws Exception {
+        String page = node.sendForText(
+                        HttpRequest.newBuilder(node.url().resolve("/")).header("Accept", "text/html"))
+                .body();
+
+        assertThat(page.lines().toList())
+                .last()
+                .asString()
+                .startsWith("<dependency><groupId>io.swell</groupId><artifactId>swell-page</artifactId><version>");
+        assertThat(node.get("/metrics").error()).contains("<artifactId>swell-prometheus</artifactId>");
+    }
+
+    @Test
     void listsAllDeploymentsInOrderOfName() throws Exception {
         Answer answer = node.await("/deployments", it -> it.body()
                 .path("deployments")
@@ -225,8 +238,6 @@ class ManagementEndpointTest {
                         + " lower-case letters, digits or hyphens, starting with a letter or digit, was: Ghost",
                 "GET  ! /deployments/             ! ``                            ! 400 ! deployment is empty and must be"
                         + " 1 to 63 lower-case letters, digits or hyphens, starting with a letter or digit",
-                "GET  ! /                         ! ``                            ! 404 ! path must be /deployments,"
-                        + " /deployments/NAME or /deployments/NAME/ with requests, call, example, scale, pause or resume, was: /",
                 "GET  ! /nothing                  ! ``                            ! 404 ! path must be /deployments,"
                         + " /deployments/NAME or /deployments/NAME/ with requests, call, example, scale, pause or resume, was: /nothing",
                 "POST ! /deployments/echo/stop    ! ``                            ! 404 ! path must be /deployments,"
