@@ -26,6 +26,12 @@ final class BrowserGuard {
             RawHeader.create("X-Frame-Options", "DENY"),
             RawHeader.create("Cache-Control", "no-store"));
 
+    /**
+     * Set by the page's scripts, since {@code Origin} does not match behind a proxy that changes {@code Host}, as nginx does by default.
+     * For another site a browser sends it only after a CORS preflight, which this endpoint never allows.
+     */
+    private static final String OWN_PAGE = "X-Swell-Page";
+
     private final boolean checksHost;
 
     /**
@@ -47,7 +53,8 @@ final class BrowserGuard {
         Optional<Host> host = request.getHeader(Host.class);
         request.getHeader("Origin")
                 .map(origin -> origin.value())
-                .filter(origin -> !isOwn(origin, host))
+                .filter(origin ->
+                        !isOwn(origin, host) && request.getHeader(OWN_PAGE).isEmpty())
                 .ifPresent(origin -> {
                     throw refuse("Origin", "must be this endpoint: other sites may not use it", origin);
                 });

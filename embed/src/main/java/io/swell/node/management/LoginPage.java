@@ -33,8 +33,9 @@ final class LoginPage {
     private final AccessGuard access;
     private final ActorSystem<?> system;
     private final String html = html();
-    private final String policy = "default-src 'none'; style-src 'sha256-" + hashOfStyle(html)
-            + "'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+    private final String policy = "default-src 'none'; style-src 'sha256-" + hashOf("style", html)
+            + "'; script-src 'sha256-" + hashOf("script", html)
+            + "'; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     LoginPage(AccessGuard access, ActorSystem<?> system) {
         this.access = access;
@@ -113,10 +114,10 @@ final class LoginPage {
         }
     }
 
-    private static String hashOfStyle(String html) {
-        String style = html.substring(html.indexOf("<style>") + "<style>".length(), html.indexOf("</style>"));
+    private static String hashOf(String element, String html) {
+        String content = html.split("</?" + element + ">", -1)[1];
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(style.getBytes(StandardCharsets.UTF_8));
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(hash);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);

@@ -27,7 +27,8 @@ class EndpointDefenceTest {
 
     @BeforeAll
     static void start() {
-        node = ManagedNode.start();
+        // By default the connection ends 100 ms after a malformed body, before a JVM that has just started can answer.
+        node = ManagedNode.start("akka.http.server.stream-cancellation-delay = 10s");
     }
 
     @AfterAll
@@ -54,6 +55,27 @@ class EndpointDefenceTest {
                 .POST(BodyPublishers.noBody()));
 
         assertThat(answer.error()).isEqualTo("no deployment has the name echo");
+    }
+
+    @Test
+    void acceptsOrdersFromItsOwnPageBehindAProxyThatChangesTheHost() throws Exception {
+        Answer answer = node.send(HttpRequest.newBuilder(node.url().resolve("/deployments/echo/scale"))
+                .header("Origin", "https://swell.example")
+                .header("X-Swell-Page", "1")
+                .POST(BodyPublishers.noBody()));
+
+        assertThat(answer.error()).startsWith("replicas is missing");
+    }
+
+    @Test
+    void refusesThePreflightThatOtherSitesNeedForTheHeaderOfThePage() throws Exception {
+        Answer answer = node.send(HttpRequest.newBuilder(node.url().resolve("/deployments/echo/call"))
+                .header("Origin", "http://evil.example")
+                .header("Access-Control-Request-Method", "POST")
+                .header("Access-Control-Request-Headers", "x-swell-page")
+                .method("OPTIONS", BodyPublishers.noBody()));
+
+        assertThat(answer.status()).isEqualTo(403);
     }
 
     @Test

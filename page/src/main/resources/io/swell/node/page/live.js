@@ -95,12 +95,37 @@ async function signInIfNeeded() {
  * @returns {Promise<any>} fails with the sentence the node answered
  */
 export async function ask(url, order) {
-  const response = await fetch(url, order && { method: "POST", body: JSON.stringify(order) });
+  return order ? post(url, JSON.stringify(order)) : read(await fetch(url));
+}
+
+/** @typedef {(key: string, value: unknown) => unknown} Reviver */
+
+/**
+ * Sends a text.
+ *
+ * @param {string} url
+ * @param {string} body
+ * @param {{ signal?: AbortSignal, reviver?: Reviver }} options as for `fetch` and `JSON.parse`
+ * @returns {Promise<any>} fails with the sentence the node answered
+ */
+export async function post(url, body, { signal, reviver } = {}) {
+  // Other sites cannot set this header, so it identifies the page behind a proxy that changes Host.
+  return read(await fetch(url, { method: "POST", headers: { "X-Swell-Page": "1" }, body, signal }), reviver);
+}
+
+/**
+ * @param {Response} response
+ * @param {Reviver} [reviver]
+ */
+async function read(response, reviver) {
   if (response.status === 401) {
     location.reload(); // shows the form to sign in
   }
-  const answer = await response.json();
-  if (!response.ok) {
+  if (!response.headers.get("Content-Type")?.includes("json")) {
+    throw new Error(`Status ${response.status} without an answer of the node; a proxy may have sent it.`);
+  }
+  const answer = JSON.parse(await response.text(), reviver);
+  if (!response.ok || answer.error) {
     throw new Error(answer.error);
   }
   return answer;
