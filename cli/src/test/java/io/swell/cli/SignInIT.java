@@ -31,9 +31,7 @@ class SignInIT {
     @Test
     void aViewerIsSignedOutWhenTheTokenIsReplaced() throws Exception {
         Assumptions.assumeTrue(Browser.isInstalled(), "there is no Chromium");
-        Path tokens = folder.resolve("tokens");
-        Files.createFile(tokens, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(tokens, "viewer board " + VIEWER);
+        Path tokens = tokenFile("viewer board " + VIEWER);
         ActorSystem<Void> node = node(tokens);
         try (Browser browser = Browser.open(folder.resolve("profile"))) {
             URI url = Swell.get(node)
@@ -66,6 +64,50 @@ class SignInIT {
         }
     }
 
+    @Test
+    void anOperatorSignsInAtADeploymentAndCallsIt() throws Exception {
+        Assumptions.assumeTrue(Browser.isInstalled(), "there is no Chromium");
+        ActorSystem<Void> node = node(tokenFile("operator anna " + OTHER));
+        try (Browser browser = Browser.open(folder.resolve("profile"))) {
+            URI url = Swell.get(node)
+                    .management()
+                    .orElseThrow()
+                    .toCompletableFuture()
+                    .get(60, TimeUnit.SECONDS);
+            browser.visit(url.resolve("/#/deployments/sample"));
+            enter(browser, OTHER);
+            browser.await("a replica", TIMEOUT, "document.querySelector('.health').textContent.startsWith('1 of')");
+
+            browser.click("Call");
+            browser.await("an example", TIMEOUT, "document.querySelector('textarea').value.includes('serviceMicros')");
+            call(browser, "{\"<b>\": 1}");
+            browser.await(
+                    "a refusal",
+                    TIMEOUT,
+                    "document.querySelector('.call .problem').textContent.startsWith('request.<b> is not known')");
+            call(browser, "{\"serviceMicros\": 42}");
+            browser.await(
+                    "the response",
+                    TIMEOUT,
+                    "JSON.parse(document.querySelector('.call pre').textContent).serviceMicros === 42");
+        } finally {
+            node.terminate();
+            node.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    private static void call(Browser browser, String request) {
+        browser.evaluate("document.querySelector('textarea').value = " + Browser.quoted(request));
+        browser.click("Send");
+    }
+
+    private Path tokenFile(String line) throws IOException {
+        Path file = Files.createFile(
+                folder.resolve("tokens"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return Files.writeString(file, line);
+    }
+
     private static ActorSystem<Void> node(Path tokens) throws IOException {
         return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
                 """
@@ -78,7 +120,8 @@ class SignInIT {
     }
 
     private static void enter(Browser browser, String token) {
-        browser.await("the form", TIMEOUT, "document.getElementById('token') !== null");
+        browser.await(
+                "the form", TIMEOUT, "document.readyState === 'complete' && document.getElementById('token') !== null");
         browser.evaluate("document.getElementById('token').value = " + Browser.quoted(token));
         browser.click("Sign in");
     }

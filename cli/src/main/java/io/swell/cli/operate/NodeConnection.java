@@ -74,6 +74,11 @@ public final class NodeConnection {
         throw new NotDone(uri + " refused: " + reason(response));
     }
 
+    /** Returns the body of the answer whatever its status, since a long call also fails with 200. */
+    String post(String path, String body) throws NotDone {
+        return exchange(url.resolve(path), "POST", body).body();
+    }
+
     private HttpResponse<String> exchange(URI uri, String method, String body) throws NotDone {
         HttpRequest.Builder builder = HttpRequest.newBuilder(uri).timeout(ANSWER_TIMEOUT);
         token.ifPresent(it -> builder.header("Authorization", "Bearer " + it));

@@ -120,6 +120,24 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void callsAHandlerAndPrintsItsResponseWithoutControlCharacters() {
+        assertThat(swell("call", "echo", "\"größer \\u009b2J\"", "--url", url)).isEqualTo(ExitCode.OK);
+        assertThat(out()).isEqualTo("\"größer \\u009b2J\"\n");
+
+        assertThat(swell("call", "echo", "--example", "--url", url)).isEqualTo(ExitCode.OK);
+        assertThat(out()).isEqualTo("request   \"text\"\nresponse  \"text\"\n");
+    }
+
+    @Test
+    void saysWhatACallNeeds() {
+        assertThat(swell("call", "echo", "{}", "--url", url)).isEqualTo(ExitCode.FAILURE);
+        assertThat(err()).isEqualTo("swell: request must be such as \"text\", was: {}\n");
+
+        assertThat(swell("call", "echo", "--url", url)).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(err()).contains("--example prints one");
+    }
+
+    @Test
     void appliesAFileAndShowsTheDifferenceFirst() throws Exception {
         Path file = folder.resolve("shop.conf");
         String added = "added { handler = \"" + Echo.class.getName() + "\", resources.cpu = 0.1, autoscaling { ";

@@ -45,9 +45,6 @@ final class CallRoutes {
     /** Each keeps a connection of the endpoint, which probes and orders need too. */
     static final int MOST_CALLS = 16;
 
-    /** As nginx allows by default. */
-    private static final int MOST_BYTES = 1 << 20;
-
     private static final int DEEPEST = 64;
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(2);
 
@@ -88,7 +85,7 @@ final class CallRoutes {
     CompletionStage<HttpResponse> answer(HttpRequest request, Visitor visitor, DeploymentId deployment, String path) {
         Duration timeout =
                 timeout(QueryString.fields(request, Set.of("timeout")).path("timeout"));
-        return RequestBody.read(request, system, MOST_BYTES).thenCompose(body -> {
+        return RequestBody.read(request, system, JsonCall.MOST_BYTES).thenCompose(body -> {
             boolean isExample = path.equals("example");
             if (!isExample) {
                 RequestBody.requireJson(body, DEEPEST, "must be one JSON value, with text in double quotes");

@@ -1,5 +1,6 @@
 // What an operator may order for a deployment.
 
+import { callForm } from "./call.js";
 import { fill, h, say } from "./dom.js";
 import { count, moment } from "./format.js";
 import { ask } from "./live.js";
@@ -35,8 +36,9 @@ export function orders(name) {
     h("div", { class: "buttons" }, h("button", { type: "button", onclick: () => dialog.close() }, "Cancel"), go),
   );
   const dialog = h("dialog", {}, form);
+  const call = callForm(name);
   const buttons = h("div", { class: "orders" });
-  const element = h("div", { class: "orders" }, buttons, dialog); // replacing the buttons leaves an open dialog as it is
+  const element = h("div", { class: "orders" }, buttons, dialog, call.dialog); // replacing the buttons leaves an open dialog as it is
 
   /**
    * Prepares the dialog for an order.
@@ -106,6 +108,7 @@ export function orders(name) {
       buttons,
       held && h("span", { class: "held" }, sentence(held)),
       held && h("button", { class: "main", onclick: resume }, "Resume"),
+      h("button", { onclick: call.open }, "Call …"),
       h("button", { onclick: () => open("scale") }, "Scale …"),
       held?.kind !== "paused" && h("button", { onclick: () => open("pause") }, "Pause …"),
     );

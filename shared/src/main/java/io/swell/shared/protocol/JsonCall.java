@@ -10,6 +10,9 @@ public record JsonCall(String request) {
 
     public static final JsonCall EXAMPLES = new JsonCall("");
 
+    /** Largest request, as nginx allows by default. */
+    public static final int MOST_BYTES = 1 << 20;
+
     /**
      * The payload of the replica's answer.
      *

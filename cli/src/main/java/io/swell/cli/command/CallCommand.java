@@ -1,0 +1,79 @@
+package io.swell.cli.command;
+
+import io.swell.cli.operate.NotDone;
+import io.swell.cli.operate.OperatorCall;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.JsonCall;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Calls a deployment through the endpoint of a node. */
+@Command(
+        name = "call",
+        description = {
+            "Call a deployment with JSON, and print its response.",
+            "Request and response have the fields of the types that the handler declares."
+        },
+        sortOptions = false)
+final class CallCommand implements Callable<Integer> {
+
+    private final CommandStreams streams;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+    private String name = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "JSON",
+            description = "The request, such as '{\"text\": \"one two\"}' or '\"one two\"'; - reads standard input.")
+    private @Nullable String request;
+
+    @Option(
+            names = "--example",
+            description = "Print an example of request and response instead of calling the handler.")
+    private boolean example;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long to wait for the response (default: swell.handle.request-timeout of the node).")
+    private @Nullable String timeout;
+
+    @Mixin
+    private NodeChoice node = new NodeChoice();
+
+    CallCommand(CommandStreams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() throws NotDone, IOException {
+        Flags flags = new Flags();
+        flags.deployment(name);
+        flags.require(example || request != null, "JSON", "must be the request; --example prints one", "");
+        flags.require(!example || request == null, "JSON", "must be left out with --example", String.valueOf(request));
+        Optional<Duration> limit = Optional.ofNullable(timeout).map(text -> flags.duration("--timeout", text));
+        OperatorCall call = new OperatorCall(node.connect(flags), new DeploymentId(name), limit, node.json());
+        streams.out()
+                .println(request == null ? call.examples() : call.response(request.equals("-") ? input() : request));
+        return ExitCode.OK;
+    }
+
+    private String input() throws IOException {
+        byte[] bytes = streams.in().readNBytes(JsonCall.MOST_BYTES + 1);
+        if (bytes.length > JsonCall.MOST_BYTES) {
+            throw BadInput.of("standard input", "must have at most " + JsonCall.MOST_BYTES + " bytes", "more");
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}
