@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -43,7 +44,7 @@ public record AutoscalingConfig(
         ServiceLevelConfig slo,
         PanicWindowConfig panicWindow,
         TargetTrackingConfig targetTracking,
-        OverlayConfig overlays,
+        @JsonUnwrapped OverlayConfig overlays,
         boolean downscaleToRecentPeak) {
 
     private static final String ADAPTIVE = "adaptive";

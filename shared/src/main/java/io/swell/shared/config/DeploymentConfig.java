@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.typesafe.config.ConfigRenderOptions;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
@@ -31,7 +32,7 @@ public record DeploymentConfig(
         ResourceAmounts resources,
         Duration gracefulShutdownTimeout,
         Optional<Duration> abandonedRequestTimeout,
-        RoutingConfig routing,
+        @JsonUnwrapped RoutingConfig routing,
         AutoscalingConfig autoscaling) {
 
     public DeploymentConfig {

@@ -1,8 +1,15 @@
 package io.swell.shared.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -19,6 +26,7 @@ import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,10 +34,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * One deployment's configuration as a line of JSON, to be sent and saved: the keys whose values are not Swell's defaults. All nodes
@@ -38,10 +44,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeploymentText {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    /** Writes each component of a record under its name with hyphens, unless an annotation there says otherwise. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
+            .addModule(new Jdk8Module())
+            .addModule(new SimpleModule()
+                    .addSerializer(Duration.class, as(DurationText::of))
+                    .addSerializer(ZoneId.class, as(ZoneId::getId))
+                    .addSerializer(Enum.class, as(word -> word.name().toLowerCase(Locale.ROOT)))
+                    .addSerializer(ResourceAmounts.class, as(ResourceAmounts::amounts)))
+            .build();
+
     private static final String AUTOSCALING = "autoscaling";
-    private static final String POLICY = "policy";
-    private static final String RESOURCES = "resources";
 
     /** Swell's defaults. {@code ConfigFactory.defaultReference()} would add the system properties of this process. */
     private static final Config REFERENCE = ConfigFactory.defaultReferenceUnresolved()
@@ -184,132 +198,25 @@ public final class DeploymentText {
 
     private static Map<String, Object> defaults() {
         Map<String, Object> defaults = values(read(new DeploymentId("defaults"), "{\"autoscaling\":{}}"));
-        section(defaults, AUTOSCALING).remove(POLICY); // its default depends on slo.wait
+        section(defaults, AUTOSCALING).remove("policy"); // its default depends on slo.wait
         return defaults;
     }
 
     /** Every key with its value, sections as maps. */
     private static Map<String, Object> values(DeploymentConfig config) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        values.put("handler", config.handler());
+        Map<String, Object> values = JSON.convertValue(config, new TypeReference<>() {});
+        values.remove("id");
         values.put("handler-config", parse(config.handlerConfig()).unwrapped());
-        values.put("max-ongoing-requests", config.maxOngoingRequests());
-        values.put("max-queued-requests", config.maxQueuedRequests());
-        values.put("graceful-shutdown-timeout", text(config.gracefulShutdownTimeout()));
-        values.put("abandoned-request-timeout", text(config.abandonedRequestTimeout()));
-        RoutingConfig routing = config.routing();
-        OptionalInt hedge = routing.hedgePercentile();
-        values.put("idempotent", routing.idempotent());
-        values.put(
-                "retries",
-                map("budget", routing.retryBudget(), "hedge-after", hedge.isPresent() ? "p" + hedge.getAsInt() : null));
-        values.put("avoid-outliers", routing.avoidOutliers());
-        values.put(
-                RESOURCES, new LinkedHashMap<String, Object>(config.resources().amounts()));
-        values.put(AUTOSCALING, values(config.autoscaling()));
         return values;
     }
 
-    private static Map<String, Object> values(AutoscalingConfig config) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        values.put("min-replicas", config.minReplicas());
-        values.put("initial-replicas", number(config.initialReplicas()));
-        values.put("max-replicas", config.maxReplicas());
-        values.put("target-ongoing-requests", config.targetOngoingRequests());
-        values.put("look-back-period", text(config.lookBackPeriod()));
-        values.put("upscale-delay", text(config.upscaleDelay()));
-        values.put("downscale-delay", text(config.downscaleDelay()));
-        values.put("downscale-to-zero-delay", text(config.downscaleToZeroDelay()));
-        values.put("downscale-to-recent-peak", config.downscaleToRecentPeak());
-        values.put("upscaling-factor", config.upscalingFactor());
-        values.put("downscaling-factor", config.downscalingFactor());
-        values.put("aggregation-function", word(config.aggregationFunction()));
-        values.put(POLICY, config.policy());
-        values.put(
-                "slo",
-                map(
-                        "wait",
-                        text(config.slo().longestWait()),
-                        "violations",
-                        config.slo().violations()));
-        values.put("panic-window", values(config.panicWindow()));
-        values.put(
-                "target-tracking",
-                map(
-                        "sync-period",
-                        text(config.targetTracking().syncPeriod()),
-                        "scale-up",
-                        values(config.targetTracking().scaleUp()),
-                        "scale-down",
-                        values(config.targetTracking().scaleDown())));
-        values.put("schedule", values(config.overlays().schedule()));
-        values.put("recommend-only", config.overlays().recommendOnly());
-        config.overlays()
-                .fallback()
-                .ifPresent(it -> values.put("fallback", map("replicas", it.replicas(), "after", text(it.after()))));
-        return values;
-    }
-
-    private static Map<String, Object> values(PanicWindowConfig config) {
-        return map(
-                "stable-window",
-                text(config.stableWindow()),
-                "panic-window",
-                text(config.panicWindow()),
-                "panic-threshold",
-                config.panicThreshold(),
-                "max-scale-up-rate",
-                config.maxScaleUpRate(),
-                "max-scale-down-rate",
-                config.maxScaleDownRate(),
-                "scale-down-delay",
-                text(config.scaleDownDelay()));
-    }
-
-    private static Map<String, Object> values(ScalingSpeedConfig config) {
-        List<Map<String, Object>> steps = config.steps().stream()
-                .map(step -> step.replicas().isPresent()
-                        ? map("replicas", step.replicas().getAsInt(), "period", text(step.period()))
-                        : map("percent", step.percent().orElseThrow(), "period", text(step.period())))
-                .toList();
-        return map(
-                "tolerance",
-                config.tolerance(),
-                "stabilization-window",
-                text(config.stabilizationWindow()),
-                "select-policy",
-                word(config.select()),
-                "policies",
-                steps);
-    }
-
-    private static Map<String, Object> values(List<ScheduleWindow> schedule) {
-        Map<String, Object> windows = new LinkedHashMap<>();
-        for (ScheduleWindow window : schedule) {
-            windows.put(
-                    window.name(),
-                    map(
-                            "cron",
-                            window.cron(),
-                            "duration",
-                            text(window.duration()),
-                            "zone",
-                            window.zone().getId(),
-                            "min-replicas",
-                            number(window.minReplicas()),
-                            "max-replicas",
-                            number(window.maxReplicas())));
-        }
-        return windows;
-    }
-
-    /** @param keysAndValues alternating */
-    private static Map<String, Object> map(@Nullable Object... keysAndValues) {
-        Map<String, Object> map = new LinkedHashMap<>();
-        for (int i = 0; i < keysAndValues.length; i += 2) {
-            map.put(String.valueOf(keysAndValues[i]), keysAndValues[i + 1]);
-        }
-        return map;
+    private static <T> JsonSerializer<T> as(Function<T, Object> written) {
+        return new JsonSerializer<>() {
+            @Override
+            public void serialize(T value, JsonGenerator out, SerializerProvider others) throws IOException {
+                others.defaultSerializeValue(written.apply(value), out);
+            }
+        };
     }
 
     /** The values that differ from the defaults; null for keys that only the defaults have. */
@@ -355,21 +262,5 @@ public final class DeploymentText {
         return isWhole
                 ? Long.toString(((Double) value).longValue())
                 : ConfigValueFactory.fromAnyRef(value).render(ConfigRenderOptions.concise());
-    }
-
-    private static @Nullable Integer number(OptionalInt number) {
-        return number.isPresent() ? number.getAsInt() : null;
-    }
-
-    private static @Nullable String text(Optional<Duration> duration) {
-        return duration.map(DurationText::of).orElse(null);
-    }
-
-    private static String text(Duration duration) {
-        return DurationText.of(duration);
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

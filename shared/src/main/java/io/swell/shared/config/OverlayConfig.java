@@ -1,10 +1,13 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Settings that override a deployment's decisions, with every policy.
@@ -20,6 +23,12 @@ public record OverlayConfig(List<ScheduleWindow> schedule, boolean recommendOnly
 
     public OverlayConfig {
         schedule = List.copyOf(schedule);
+    }
+
+    /** The schedule as configurations write it. */
+    @JsonProperty("schedule")
+    Map<String, ScheduleWindow> windowsByName() {
+        return schedule.stream().collect(Collectors.toMap(ScheduleWindow::name, window -> window));
     }
 
     /** Checks the rules about other keys of {@code autoscaling}. */

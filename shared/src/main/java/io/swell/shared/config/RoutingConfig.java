@@ -1,8 +1,11 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.ConfigValue;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ValueType;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -16,13 +19,26 @@ import java.util.OptionalInt;
  * @param avoidOutliers whether replicas that do much worse than the others get fewer calls
  */
 public record RoutingConfig(
-        boolean idempotent, double retryBudget, OptionalInt hedgePercentile, boolean avoidOutliers) {
+        boolean idempotent,
+        @JsonIgnore double retryBudget,
+        @JsonIgnore OptionalInt hedgePercentile,
+        boolean avoidOutliers) {
 
     /** As in {@code reference.conf}. */
     public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);
 
     private static final ValueType<Integer> PERCENTILE =
             new ValueType<>("must be a percentile from p50 to p99", 95, RoutingConfig::percentile);
+
+    /** The section as configurations write it. */
+    @JsonProperty
+    Map<String, Object> retries() {
+        return Map.of(
+                "budget",
+                retryBudget,
+                "hedge-after",
+                hedgePercentile.stream().mapToObj(it -> "p" + it).findAny());
+    }
 
     /** Reads its keys from the content of a deployment. */
     static Optional<RoutingConfig> read(ConfigSection deployment) {

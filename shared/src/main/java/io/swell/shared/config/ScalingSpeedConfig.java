@@ -1,5 +1,7 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -18,7 +20,11 @@ import java.util.OptionalInt;
  * @param select which of the steps counts
  * @param steps rate limits; at least one
  */
-public record ScalingSpeedConfig(double tolerance, Duration stabilizationWindow, Select select, List<Step> steps) {
+public record ScalingSpeedConfig(
+        double tolerance,
+        Duration stabilizationWindow,
+        @JsonProperty("select-policy") Select select,
+        @JsonProperty("policies") List<Step> steps) {
 
     /** Which of several steps counts. */
     public enum Select {
@@ -41,6 +47,7 @@ public record ScalingSpeedConfig(double tolerance, Duration stabilizationWindow,
      * @param replicas number of replicas; this or {@code percent}
      * @param percent of the replicas at the beginning of the period
      */
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
     public record Step(OptionalInt replicas, OptionalInt percent, Duration period) {
 
         private static final Duration LONGEST = Duration.ofMinutes(30);

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -23,7 +24,12 @@ import java.util.OptionalInt;
  * @param maxReplicas upper bound while it is open; empty for no change
  */
 public record ScheduleWindow(
-        String name, String cron, Duration duration, ZoneId zone, OptionalInt minReplicas, OptionalInt maxReplicas) {
+        @JsonIgnore String name,
+        String cron,
+        Duration duration,
+        ZoneId zone,
+        OptionalInt minReplicas,
+        OptionalInt maxReplicas) {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);
     private static final Duration LONGEST = Duration.ofDays(366);

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param longestWait ({@code wait}) requests that wait longer count as late; empty if none are counted
  * @param violations share of requests that may be late, above 0 and below 1
  */
-public record ServiceLevelConfig(Optional<Duration> longestWait, double violations) {
+public record ServiceLevelConfig(@JsonProperty("wait") Optional<Duration> longestWait, double violations) {
 
     /** No promise. If {@code wait} is set, 1 % of the requests may be late. */
     public static final ServiceLevelConfig NONE = new ServiceLevelConfig(Optional.empty(), 0.01);

@@ -89,6 +89,22 @@ class DeploymentTextTest {
         }
     }
 
+    /** Nodes of both versions compare and read each other's texts. */
+    @Test
+    void writesTheSameTextAsTheFirstVersion() {
+        String text =
+                """
+                {"abandoned-request-timeout":null,"autoscaling":{"aggregation-function":"max","downscale-to-zero-delay":"90s",\
+                "fallback":{"after":"1m","replicas":2},"initial-replicas":3,"panic-window":{"max-scale-up-rate":3.0},\
+                "policy":"adaptive","recommend-only":true,"schedule":{"day":{"cron":"0 8 * * *","duration":"10h",\
+                "max-replicas":null,"min-replicas":4,"zone":"Asia/Tokyo"}},"slo":{"violations":0.02,"wait":"500ms"},\
+                "target-tracking":{"scale-up":{"policies":[{"period":"20s","replicas":9},{"percent":5,"period":"1m"}],\
+                "select-policy":"min"}}},"handler":"a.B","handler-config":{"Big":5000000000,"a.b":[1,0.5],"no":null},\
+                "resources":{"cpu":null,"myGpu":0.5}}""";
+
+        assertThat(DeploymentText.of(DeploymentText.read(ECHO, text))).isEqualTo(text);
+    }
+
     @Test
     void containsOnlyChangedKeys() {
         assertThat(DeploymentText.of(read("autoscaling { max-replicas = 7 }")))
