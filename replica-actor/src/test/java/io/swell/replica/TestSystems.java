@@ -32,8 +32,8 @@ public final class TestSystems {
     public static final DeploymentId SUMMARIZER = new DeploymentId("summarizer");
     public static final Duration GRACE = Duration.ofSeconds(20);
 
-    public static final ReplicaHostSettings SETTINGS =
-            new ReplicaHostSettings(new ResourceAmounts(Map.of("cpu", 4.0)), Duration.ofSeconds(1), DISPATCHER);
+    public static final ReplicaHostSettings SETTINGS = new ReplicaHostSettings(
+            new ResourceAmounts(Map.of("cpu", 4.0)), Duration.ofSeconds(1), DISPATCHER, Duration.ofMinutes(1));
 
     private TestSystems() {}
 

@@ -7,13 +7,8 @@ import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
-import io.swell.shared.config.PanicWindowConfig;
-import io.swell.shared.config.ServiceLevelConfig;
-import io.swell.shared.config.TargetTrackingConfig;
+import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -74,22 +69,12 @@ public class DecisionBench {
     }
 
     private DeploymentScaler state(int target) {
-        AutoscalingConfig config = new AutoscalingConfig(
-                1,
-                OptionalInt.of(target),
-                1_000,
-                2,
-                Duration.ofSeconds(30),
-                Duration.ofDays(90),
-                Duration.ofDays(90),
-                Optional.empty(),
-                1,
-                1,
-                function,
-                "ongoing-requests",
-                ServiceLevelConfig.NONE,
-                PanicWindowConfig.DEFAULT,
-                TargetTrackingConfig.DEFAULT);
+        String declared =
+                """
+                {"autoscaling": {"initial-replicas": %s, "max-replicas": 1000, "aggregation-function": "%s",
+                 "upscale-delay": "90d", "downscale-delay": "90d"}}""";
+        AutoscalingConfig config = DeploymentText.read(new DeploymentId("bench"), declared.formatted(target, function))
+                .autoscaling();
         return new DeploymentScaler(
                 new DeploymentId("bench"),
                 DecisionRules.of(config, 5, 500_000),

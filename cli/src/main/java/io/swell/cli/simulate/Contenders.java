@@ -2,8 +2,8 @@ package io.swell.cli.simulate;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.DeploymentFile;
 import io.swell.shared.config.ServiceLevelConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -147,11 +147,11 @@ public final class Contenders {
         Map<String, String> overrides = new LinkedHashMap<>();
         values.forEach((key, value) -> overrides.put(fullKey(key), value));
         setPoint.forEach((key, value) -> overrides.put(fullKey(key), String.valueOf(value)));
-        return DeploymentFile.readProcess(file, overrides, setPoint.isEmpty() ? "--set" : "--sweep");
+        return ConfigurationFile.read(file).settings(overrides, setPoint.isEmpty() ? "--set" : "--sweep");
     }
 
     private String fullKey(String key) {
-        return DeploymentFile.fullKey(id, key);
+        return ConfigurationFile.fullKey(id, key);
     }
 
     private DeploymentConfig deployment(SwellSettings settings) {

@@ -17,10 +17,10 @@ import io.swell.shared.config.TargetTrackingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.testsupport.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -319,21 +319,22 @@ class AutoscalerTest {
     }
 
     private static AutoscalingConfig config(int min, int max) {
-        return new AutoscalingConfig(
-                min,
-                OptionalInt.empty(),
-                max,
-                2,
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(2),
-                Duration.ofSeconds(5),
-                Optional.empty(),
-                1,
-                1,
-                AggregationFunction.MEAN,
-                "ongoing-requests",
-                ServiceLevelConfig.NONE,
-                PanicWindowConfig.DEFAULT,
-                TargetTrackingConfig.DEFAULT);
+        return RecordBuilder.of(AutoscalingConfig.class)
+                .like(Declared.deployment().config())
+                .with("minReplicas", min)
+                .with("initialReplicas", OptionalInt.empty())
+                .with("maxReplicas", max)
+                .with("targetOngoingRequests", 2)
+                .with("lookBackPeriod", Duration.ofSeconds(10))
+                .with("upscaleDelay", Duration.ofSeconds(2))
+                .with("downscaleDelay", Duration.ofSeconds(5))
+                .with("upscalingFactor", 1)
+                .with("downscalingFactor", 1)
+                .with("aggregationFunction", AggregationFunction.MEAN)
+                .with("policy", "ongoing-requests")
+                .with("slo", ServiceLevelConfig.NONE)
+                .with("panicWindow", PanicWindowConfig.DEFAULT)
+                .with("targetTracking", TargetTrackingConfig.DEFAULT)
+                .build();
     }
 }

@@ -2,10 +2,13 @@ package io.swell.controller.decision;
 
 import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.config.PanicWindowConfig;
 import io.swell.shared.config.ServiceLevelConfig;
 import io.swell.shared.config.TargetTrackingConfig;
+import io.swell.shared.id.DeploymentId;
+import io.swell.testsupport.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,6 +21,9 @@ final class Declared {
 
     /** Requests one replica serves at once. */
     static final int SLOTS = 5;
+
+    private static final AutoscalingConfig DEFAULTS =
+            DeploymentText.read(new DeploymentId("any"), "{}").autoscaling();
 
     private int min = 1;
     private OptionalInt initial = OptionalInt.empty();
@@ -128,24 +134,26 @@ final class Declared {
     }
 
     AutoscalingConfig config() {
-        return new AutoscalingConfig(
-                min,
-                initial,
-                max,
-                targetOngoing,
-                lookBack,
-                up,
-                down,
-                toZero,
-                upGain,
-                downGain,
-                function,
-                policy,
-                slo,
-                panic,
-                tracking,
-                overlays,
-                toRecentPeak);
+        return RecordBuilder.of(AutoscalingConfig.class)
+                .like(DEFAULTS)
+                .with("minReplicas", min)
+                .with("initialReplicas", initial)
+                .with("maxReplicas", max)
+                .with("targetOngoingRequests", targetOngoing)
+                .with("lookBackPeriod", lookBack)
+                .with("upscaleDelay", up)
+                .with("downscaleDelay", down)
+                .with("downscaleToZeroDelay", toZero)
+                .with("upscalingFactor", upGain)
+                .with("downscalingFactor", downGain)
+                .with("aggregationFunction", function)
+                .with("policy", policy)
+                .with("slo", slo)
+                .with("panicWindow", panic)
+                .with("targetTracking", tracking)
+                .with("overlays", overlays)
+                .with("downscaleToRecentPeak", toRecentPeak)
+                .build();
     }
 
     private static Duration duration(double seconds) {

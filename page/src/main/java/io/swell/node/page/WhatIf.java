@@ -5,8 +5,8 @@ import com.typesafe.config.ConfigUtil;
 import io.swell.node.page.view.WhatIfView;
 import io.swell.node.page.view.WhatIfView.Run;
 import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.DeploymentFile;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
@@ -109,7 +109,7 @@ final class WhatIf {
         Config changed = config;
         for (Map.Entry<String, String> change : changes.entrySet()) {
             changed = changed.withValue(
-                    DeploymentFile.fullKey(deployment, change.getKey()),
+                    ConfigurationFile.fullKey(deployment, change.getKey()),
                     DeploymentText.value(change.getValue(), "what if"));
         }
         return changed;
@@ -235,7 +235,7 @@ final class WhatIf {
 
     private String hocon(Map<String, String> changes) {
         StringBuilder text = new StringBuilder();
-        new TreeMap<>(changes).forEach((key, value) -> text.append(DeploymentFile.fullKey(deployment, key))
+        new TreeMap<>(changes).forEach((key, value) -> text.append(ConfigurationFile.fullKey(deployment, key))
                 .append(" = ")
                 .append(value.matches("[A-Za-z0-9.-]+%?|\\[.*") ? value : ConfigUtil.quoteString(value))
                 .append('\n'));

@@ -66,7 +66,9 @@ public record AutoscalingConfig(
             "policy",
             ServiceLevelConfig.NONE,
             PanicWindowConfig.DEFAULT,
-            TargetTrackingConfig.DEFAULT);
+            TargetTrackingConfig.DEFAULT,
+            OverlayConfig.NONE,
+            false);
 
     public AutoscalingConfig {
         int initial = initialReplicas.orElse(minReplicas);
@@ -102,80 +104,6 @@ public record AutoscalingConfig(
         overlays.within(minReplicas, maxReplicas, require).orThrow();
     }
 
-    /** Settings without overlays. */
-    public AutoscalingConfig(
-            int minReplicas,
-            OptionalInt initialReplicas,
-            int maxReplicas,
-            double targetOngoingRequests,
-            Duration lookBackPeriod,
-            Duration upscaleDelay,
-            Duration downscaleDelay,
-            Optional<Duration> downscaleToZeroDelay,
-            double upscalingFactor,
-            double downscalingFactor,
-            AggregationFunction aggregationFunction,
-            String policy,
-            ServiceLevelConfig slo,
-            PanicWindowConfig panicWindow,
-            TargetTrackingConfig targetTracking) {
-        this(
-                minReplicas,
-                initialReplicas,
-                maxReplicas,
-                targetOngoingRequests,
-                lookBackPeriod,
-                upscaleDelay,
-                downscaleDelay,
-                downscaleToZeroDelay,
-                upscalingFactor,
-                downscalingFactor,
-                aggregationFunction,
-                policy,
-                slo,
-                panicWindow,
-                targetTracking,
-                OverlayConfig.NONE);
-    }
-
-    /** Settings without {@code downscale-to-recent-peak}. */
-    public AutoscalingConfig(
-            int minReplicas,
-            OptionalInt initialReplicas,
-            int maxReplicas,
-            double targetOngoingRequests,
-            Duration lookBackPeriod,
-            Duration upscaleDelay,
-            Duration downscaleDelay,
-            Optional<Duration> downscaleToZeroDelay,
-            double upscalingFactor,
-            double downscalingFactor,
-            AggregationFunction aggregationFunction,
-            String policy,
-            ServiceLevelConfig slo,
-            PanicWindowConfig panicWindow,
-            TargetTrackingConfig targetTracking,
-            OverlayConfig overlays) {
-        this(
-                minReplicas,
-                initialReplicas,
-                maxReplicas,
-                targetOngoingRequests,
-                lookBackPeriod,
-                upscaleDelay,
-                downscaleDelay,
-                downscaleToZeroDelay,
-                upscalingFactor,
-                downscalingFactor,
-                aggregationFunction,
-                policy,
-                slo,
-                panicWindow,
-                targetTracking,
-                overlays,
-                false);
-    }
-
     /** Requests that wait longer count as late; empty if none are counted. */
     public Optional<Duration> sloWait() {
         return slo.longestWait();
@@ -183,26 +111,20 @@ public record AutoscalingConfig(
 
     /** The same with another policy. */
     public AutoscalingConfig withPolicy(String name) {
-        return with(name, slo, overlays, downscaleToRecentPeak);
+        return with(name, slo, overlays);
     }
 
     /** The same with another promised waiting time. */
     public AutoscalingConfig withSlo(ServiceLevelConfig promise) {
-        return with(policy, promise, overlays, downscaleToRecentPeak);
+        return with(policy, promise, overlays);
     }
 
     /** The same with other overlays. */
     public AutoscalingConfig withOverlays(OverlayConfig others) {
-        return with(policy, slo, others, downscaleToRecentPeak);
+        return with(policy, slo, others);
     }
 
-    /** The same with or without {@code downscale-to-recent-peak}. */
-    public AutoscalingConfig withDownscaleToRecentPeak(boolean toRecentPeak) {
-        return with(policy, slo, overlays, toRecentPeak);
-    }
-
-    private AutoscalingConfig with(
-            String name, ServiceLevelConfig promise, OverlayConfig others, boolean toRecentPeak) {
+    private AutoscalingConfig with(String name, ServiceLevelConfig promise, OverlayConfig others) {
         return new AutoscalingConfig(
                 minReplicas,
                 initialReplicas,
@@ -220,7 +142,7 @@ public record AutoscalingConfig(
                 panicWindow,
                 targetTracking,
                 others,
-                toRecentPeak);
+                downscaleToRecentPeak);
     }
 
     /** The default policy: {@code adaptive} if a waiting time is promised. */

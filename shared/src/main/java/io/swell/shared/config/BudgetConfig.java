@@ -1,7 +1,12 @@
 package io.swell.shared.config;
 
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.id.DeploymentId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -121,5 +126,70 @@ public record BudgetConfig(String name, OptionalInt totalReplicas, ResourceAmoun
         return totals().keySet().stream()
                 .mapToDouble(name -> deployment.resources().amounts().getOrDefault(name, 0.0))
                 .toArray();
+    }
+
+    /** Reads the valid budgets of the section {@code swell}, in order of name. A null removes a budget or a member. */
+    static List<BudgetConfig> readAll(ConfigSection swell, List<ConfigProblem> problems) {
+        ConfigSection defaults = swell.section("budget-defaults");
+        member("defaults", defaults);
+        ConfigSection budgets = swell.section("budgets");
+        List<BudgetConfig> read = new ArrayList<>();
+        for (String name : budgets.keys()) {
+            if (!budgets.isNull(name)) {
+                budgets.require(DeploymentId.isLegal(name), name, DeploymentId.RULE);
+                budgets.object(name)
+                        .flatMap(declared -> read(name, declared, defaults.freeForm(), problems))
+                        .ifPresent(read::add);
+            }
+        }
+        return read;
+    }
+
+    private static Optional<BudgetConfig> read(
+            String name, ConfigObject declared, ConfigObject defaults, List<ConfigProblem> problems) {
+        String path = "swell.budgets." + ConfigUtil.joinPath(name);
+        ConfigSection section = new ConfigSection(path, declared, declared, problems);
+        Optional<ResourceAmounts> resources = section.isNull("resources")
+                ? Optional.of(ResourceAmounts.NONE)
+                : ResourceAmounts.read(section.section("resources"), Map.of());
+        Optional<List<Member>> members =
+                readMembers(path + ".deployments", section.section("deployments"), defaults, problems);
+        return section.build(() -> new BudgetConfig(
+                        name,
+                        section.optionalWholeNumber("total-replicas"),
+                        resources.orElse(ResourceAmounts.NONE),
+                        members.orElse(List.of(new Member(new DeploymentId("stand-in"), 1, 0)))))
+                .filter(budget -> resources.isPresent() && members.isPresent());
+    }
+
+    private static Optional<List<Member>> readMembers(
+            String path, ConfigSection deployments, ConfigObject defaults, List<ConfigProblem> problems) {
+        List<Member> members = new ArrayList<>();
+        boolean sound = true;
+        for (String name : deployments.keys()) {
+            if (deployments.isNull(name)) {
+                continue;
+            }
+            Optional<Member> member =
+                    deployments.object(name).flatMap(declared -> readMember(path, name, declared, defaults, problems));
+            member.ifPresent(members::add);
+            sound &= member.isPresent();
+        }
+        return sound ? Optional.of(members) : Optional.empty();
+    }
+
+    private static Optional<Member> readMember(
+            String path, String name, ConfigObject declared, ConfigObject defaults, List<ConfigProblem> problems) {
+        if (!DeploymentId.isLegal(name)) {
+            String origin = Origins.text(declared.origin());
+            problems.add(new ConfigProblem(path + "." + ConfigUtil.joinPath(name), DeploymentId.RULE, name, origin));
+            return Optional.empty();
+        }
+        return member(name, new ConfigSection(path + "." + name, declared, declared.withFallback(defaults), problems));
+    }
+
+    private static Optional<Member> member(String name, ConfigSection section) {
+        return section.build(
+                () -> new Member(new DeploymentId(name), section.number("weight"), section.wholeNumber("priority")));
     }
 }

@@ -11,6 +11,7 @@ import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.HoconFiles;
 import io.swell.shared.config.hocon.Origins;
+import io.swell.shared.id.DeploymentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,7 +184,7 @@ public final class ConfigurationFile {
     /**
      * The same with some values replaced.
      *
-     * @param overrides new values by their full keys, see {@link DeploymentText#value} and {@link DeploymentFile#fullKey}
+     * @param overrides new values by their full keys, see {@link DeploymentText#value} and {@link #fullKey}
      * @param origin where they come from, for messages
      * @return settings with at least one deployment
      * @throws InvalidConfiguration with everything that is wrong
@@ -193,18 +194,10 @@ public final class ConfigurationFile {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
             declared = declared.withValue(override.getKey(), DeploymentText.value(override.getValue(), origin));
         }
-        return settingsOver(declared, ConfigFactory.defaultReferenceUnresolved());
-    }
-
-    /** The settings of a process that has this configuration over that of {@code root}. */
-    SwellSettings settingsOver(Config root) {
-        return settingsOver(ConfigFactory.defaultOverrides().withFallback(config), root);
-    }
-
-    private SwellSettings settingsOver(Config declared, Config defaults) {
         Config whole;
         try {
-            whole = ConfigurationLimits.resolve(file.toString(), declared.withFallback(defaults));
+            whole = ConfigurationLimits.resolve(
+                    file.toString(), declared.withFallback(ConfigFactory.defaultReferenceUnresolved()));
         } catch (ConfigException e) {
             throw InvalidConfiguration.unreadable(file.toString(), e);
         }
@@ -214,5 +207,21 @@ public final class ConfigurationFile {
                     List.of(new ConfigProblem(file.toString(), "must declare a deployment", "", "")));
         }
         return settings;
+    }
+
+    /**
+     * Completes the key of a deployment's setting, which may be given within the deployment, as {@code
+     * autoscaling.max-replicas}, or within its {@code autoscaling}, as {@code max-replicas}. A key that starts with
+     * {@code swell} is complete.
+     */
+    public static String fullKey(DeploymentId deployment, String key) {
+        if (key.startsWith("swell.")) {
+            return key;
+        }
+        String section = DeploymentsReader.DEPLOYMENTS + "." + ConfigUtil.joinPath(deployment.name());
+        Config defaults = ConfigFactory.defaultReference().getConfig(DeploymentsReader.DEFAULTS);
+        String first = key.contains(".") ? key.substring(0, key.indexOf('.')) : key;
+        boolean isOfAutoscaling = !defaults.hasPathOrNull(first) && defaults.hasPathOrNull("autoscaling." + first);
+        return section + (isOfAutoscaling ? ".autoscaling." : ".") + key;
     }
 }

@@ -10,7 +10,9 @@ import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,7 +37,7 @@ final class DeploymentsReader {
 
     private final ConfigObject defaults;
     private final List<ConfigProblem> problems;
-    private final EqualParts parts = new EqualParts();
+    private final Map<Object, Object> parts = new HashMap<>();
 
     /**
      * Checks the defaults.
@@ -131,7 +133,7 @@ final class DeploymentsReader {
         boolean scales = declared.containsKey("autoscaling");
         ConfigSection section = new ConfigSection(path, declared, scales ? merged : fixed(merged), problems);
         section.require(!scales || !declared.containsKey("replicas"), "replicas", "must not stand beside autoscaling");
-        return DeploymentConfig.read(id, section).map(parts::share);
+        return DeploymentConfig.read(id, section).map(this::share);
     }
 
     private static ConfigObject fixed(ConfigObject merged) {
@@ -144,5 +146,25 @@ final class DeploymentsReader {
             bounds = bounds.withValue(bound, replicas);
         }
         return bounds.atKey("autoscaling").withFallback(merged).root();
+    }
+
+    /** Most of ten thousand deployments are declared alike: sharing equal parts saves half a kilobyte for each. */
+    private DeploymentConfig share(DeploymentConfig config) {
+        return new DeploymentConfig(
+                config.id(),
+                first(config.handler()),
+                first(config.handlerConfig()),
+                config.maxOngoingRequests(),
+                config.maxQueuedRequests(),
+                first(config.resources()),
+                config.gracefulShutdownTimeout(),
+                config.abandonedRequestTimeout(),
+                first(config.routing()),
+                first(config.autoscaling()));
+    }
+
+    @SuppressWarnings("unchecked") // equal parts have the same type
+    private <T> T first(T part) {
+        return (T) parts.computeIfAbsent(part, same -> same);
     }
 }

@@ -18,8 +18,6 @@ import java.util.function.Supplier;
 public record ReplicaHostSettings(
         ResourceAmounts resources, Duration reportInterval, String dispatcher, Duration replacementTimeout) {
 
-    private static final Duration DEFAULT_REPLACEMENT_TIMEOUT = Duration.ofSeconds(60);
-
     /** The values of {@code auto} in this JVM. */
     private static final Map<String, Supplier<Double>> AUTO = Map.of(
             "cpu", () -> (double) Runtime.getRuntime().availableProcessors(),
@@ -31,11 +29,6 @@ public record ReplicaHostSettings(
                 .notBlank("dispatcher", dispatcher)
                 .timerOrZero("replacement-timeout", replacementTimeout)
                 .orThrow();
-    }
-
-    /** Settings with a {@code replacement-timeout} of a minute. */
-    public ReplicaHostSettings(ResourceAmounts resources, Duration reportInterval, String dispatcher) {
-        this(resources, reportInterval, dispatcher, DEFAULT_REPLACEMENT_TIMEOUT);
     }
 
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */

@@ -52,7 +52,7 @@ final class SettingsReader {
         Optional<ManagementSettings> management = ManagementSettings.read(swell.section("management"));
         ClusterSettings.read(swell.section("cluster")); // only for its problems; nodes read it again when they start
         List<DeploymentConfig> deployments = readDeployments();
-        List<BudgetConfig> budgets = new BudgetsReader(swell, problems).readAll();
+        List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
         permitSectionsOfOtherModules();
         boolean complete = controller.isPresent()
                 && pusher.isPresent()

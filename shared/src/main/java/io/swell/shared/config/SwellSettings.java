@@ -48,8 +48,6 @@ public record SwellSettings(
             String key = "deployments." + deployment.id() + ".autoscaling.look-back-period";
             require.that(lookBack.compareTo(twoIntervals) >= 0, key, rule, lookBack, "metrics-pusher.interval");
         }
-        List<DeploymentId> ids = deployments.stream().map(DeploymentConfig::id).toList();
-        require.that(ids.stream().distinct().count() == ids.size(), "deployments", "must have distinct names", ids);
         budgets = budgets.stream()
                 .sorted(Comparator.comparing(BudgetConfig::name))
                 .toList();
@@ -72,15 +70,5 @@ public record SwellSettings(
      */
     public static SwellSettings fromConfig(Config root) {
         return new SettingsReader(root).read();
-    }
-
-    /**
-     * The same process settings with other deployments, such as those of a {@link DeploymentFile}, and without budgets.
-     *
-     * @throws IllegalArgumentException if a look-back period is too short for the pusher's interval
-     */
-    public SwellSettings withDeployments(List<DeploymentConfig> others) {
-        return new SwellSettings(
-                controller, metricsPusher, handle, replicaHost, recorder, management, others, List.of());
     }
 }

@@ -16,22 +16,23 @@ final class AutoscalingConfigTest {
     @Test
     void defaults() {
         assertThat(Reading.deployment("autoscaling {}").autoscaling())
-                .isEqualTo(new AutoscalingConfig(
-                        1,
-                        OptionalInt.empty(),
-                        100,
-                        2,
-                        Duration.ofSeconds(30),
-                        Duration.ofSeconds(30),
-                        Duration.ofMinutes(10),
-                        Optional.empty(),
-                        1,
-                        1,
-                        AggregationFunction.MEAN,
-                        "ongoing-requests",
-                        ServiceLevelConfig.NONE,
-                        PanicWindowConfig.DEFAULT,
-                        TargetTrackingConfig.DEFAULT));
+                .returns(1, AutoscalingConfig::minReplicas)
+                .returns(OptionalInt.empty(), AutoscalingConfig::initialReplicas)
+                .returns(100, AutoscalingConfig::maxReplicas)
+                .returns(2.0, AutoscalingConfig::targetOngoingRequests)
+                .returns(Duration.ofSeconds(30), AutoscalingConfig::lookBackPeriod)
+                .returns(Duration.ofSeconds(30), AutoscalingConfig::upscaleDelay)
+                .returns(Duration.ofMinutes(10), AutoscalingConfig::downscaleDelay)
+                .returns(Optional.empty(), AutoscalingConfig::downscaleToZeroDelay)
+                .returns(1.0, AutoscalingConfig::upscalingFactor)
+                .returns(1.0, AutoscalingConfig::downscalingFactor)
+                .returns(AggregationFunction.MEAN, AutoscalingConfig::aggregationFunction)
+                .returns("ongoing-requests", AutoscalingConfig::policy)
+                .returns(ServiceLevelConfig.NONE, AutoscalingConfig::slo)
+                .returns(PanicWindowConfig.DEFAULT, AutoscalingConfig::panicWindow)
+                .returns(TargetTrackingConfig.DEFAULT, AutoscalingConfig::targetTracking)
+                .returns(OverlayConfig.NONE, AutoscalingConfig::overlays)
+                .returns(false, AutoscalingConfig::downscaleToRecentPeak);
     }
 
     @Test
@@ -55,23 +56,23 @@ final class AutoscalingConfigTest {
                   slo { wait = 500ms, violations = 2% }
                 }""")
                         .autoscaling())
-                .isEqualTo(new AutoscalingConfig(
-                                2,
-                                OptionalInt.of(3),
-                                4,
-                                5.5,
-                                Duration.ofSeconds(6),
-                                Duration.ofSeconds(7),
-                                Duration.ofSeconds(8),
-                                Optional.of(Duration.ofSeconds(9)),
-                                10,
-                                0.5,
-                                AggregationFunction.MIN,
-                                "scheduled",
-                                new ServiceLevelConfig(Optional.of(Duration.ofMillis(500)), 0.02),
-                                PanicWindowConfig.DEFAULT,
-                                TargetTrackingConfig.DEFAULT)
-                        .withDownscaleToRecentPeak(true));
+                .returns(2, AutoscalingConfig::minReplicas)
+                .returns(OptionalInt.of(3), AutoscalingConfig::initialReplicas)
+                .returns(4, AutoscalingConfig::maxReplicas)
+                .returns(5.5, AutoscalingConfig::targetOngoingRequests)
+                .returns(Duration.ofSeconds(6), AutoscalingConfig::lookBackPeriod)
+                .returns(Duration.ofSeconds(7), AutoscalingConfig::upscaleDelay)
+                .returns(Duration.ofSeconds(8), AutoscalingConfig::downscaleDelay)
+                .returns(Optional.of(Duration.ofSeconds(9)), AutoscalingConfig::downscaleToZeroDelay)
+                .returns(10.0, AutoscalingConfig::upscalingFactor)
+                .returns(0.5, AutoscalingConfig::downscalingFactor)
+                .returns(AggregationFunction.MIN, AutoscalingConfig::aggregationFunction)
+                .returns("scheduled", AutoscalingConfig::policy)
+                .returns(new ServiceLevelConfig(Optional.of(Duration.ofMillis(500)), 0.02), AutoscalingConfig::slo)
+                .returns(PanicWindowConfig.DEFAULT, AutoscalingConfig::panicWindow)
+                .returns(TargetTrackingConfig.DEFAULT, AutoscalingConfig::targetTracking)
+                .returns(OverlayConfig.NONE, AutoscalingConfig::overlays)
+                .returns(true, AutoscalingConfig::downscaleToRecentPeak);
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")
@@ -189,24 +190,8 @@ final class AutoscalingConfigTest {
 
     @Test
     void namesABrokenRuleByItsConfigurationKey() {
-        Duration second = Duration.ofSeconds(1);
-        assertThatThrownBy(() -> new AutoscalingConfig(
-                        5,
-                        OptionalInt.empty(),
-                        4,
-                        2,
-                        second,
-                        second,
-                        second,
-                        Optional.empty(),
-                        1,
-                        1,
-                        AggregationFunction.MEAN,
-                        "ongoing-requests",
-                        ServiceLevelConfig.NONE,
-                        PanicWindowConfig.DEFAULT,
-                        TargetTrackingConfig.DEFAULT))
+        assertThatThrownBy(() -> Reading.deployment("").autoscaling().withPolicy("adaptive"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("max-replicas must be at least 1 and not below min-replicas, was: 4");
+                .hasMessage("slo.wait must be set for the policy adaptive, was: null");
     }
 }

@@ -37,7 +37,7 @@ class ConfigurationLimitsTest {
         Path file =
                 save("search.handler-config { " + first + open.repeat(30_000) + value + close.repeat(30_001) + " }");
 
-        assertThatThrownBy(() -> DeploymentFile.read(file))
+        assertThatThrownBy(() -> Reading.deployments(file))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessage(file + " " + FEW_LEVELS);
     }
@@ -46,11 +46,11 @@ class ConfigurationLimitsTest {
     @Test
     void permitsAsManyLevelsInAFileAsInAMessage() throws IOException {
         Path file = save("search { handler-config { b = " + lists(98) + " } }");
-        DeploymentConfig read = DeploymentFile.read(file).get(0);
+        DeploymentConfig read = Reading.deployments(file).get(0);
 
         assertThat(DeploymentText.read(read.id(), DeploymentText.of(read))).isEqualTo(read);
         save("search { handler-config { b = " + lists(99) + " } }");
-        assertThatThrownBy(() -> DeploymentFile.read(file))
+        assertThatThrownBy(() -> Reading.deployments(file))
                 .hasMessageStartingWith("swell.deployments.search " + FEW_LEVELS + " (");
     }
 
@@ -72,7 +72,7 @@ class ConfigurationLimitsTest {
                 .collect(Collectors.joining());
         Path file = save("s0 = word\n" + steps + other + "\n" + name + ".handler-config.words = ${s59}");
 
-        assertThatThrownBy(() -> DeploymentFile.read(file))
+        assertThatThrownBy(() -> Reading.deployments(file))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessage(file + " must have at most 67108864 characters after substitutions such as ${name} are"
                         + " replaced");
@@ -90,6 +90,6 @@ class ConfigurationLimitsTest {
     void namesTheErrorBelowThousandsOfComments() throws IOException {
         Path file = save("search {\n handler:\n" + "  # why\n\n".repeat(30_000) + " \"com.acme }\n");
 
-        assertThatThrownBy(() -> DeploymentFile.read(file)).hasMessageContaining("a quote is opened and not closed");
+        assertThatThrownBy(() -> Reading.deployments(file)).hasMessageContaining("a quote is opened and not closed");
     }
 }

@@ -28,6 +28,7 @@ final class DeploymentConfigTest {
                         new ResourceAmounts(Map.of("cpu", 1.0)),
                         Duration.ofSeconds(20),
                         Optional.of(Duration.ofMinutes(1)),
+                        RoutingConfig.DEFAULT,
                         config.autoscaling()));
     }
 
@@ -53,6 +54,7 @@ final class DeploymentConfigTest {
                         new ResourceAmounts(Map.of("cpu", 1.0, "gpu", 8.0)),
                         Duration.ofSeconds(9),
                         Optional.of(Duration.ofSeconds(10)),
+                        RoutingConfig.DEFAULT,
                         config.autoscaling()));
         assertThat(config.autoscaling().maxReplicas()).isEqualTo(10);
     }

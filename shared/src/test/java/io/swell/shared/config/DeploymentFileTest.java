@@ -32,7 +32,7 @@ final class DeploymentFileTest {
                 "{ \"summarizer\": { \"replicas\": 3 } }",
             })
     void readsDeploymentsWithOrWithoutTheirPath(String content) throws IOException {
-        assertThat(DeploymentFile.read(file(content)))
+        assertThat(Reading.deployments(file(content)))
                 .isEqualTo(Reading.settings("swell.deployments.summarizer.replicas = 3")
                         .deployments());
     }
@@ -46,30 +46,31 @@ final class DeploymentFileTest {
     void overridesReplaceValuesOfTheFile(String content) throws IOException {
         DeploymentId id = new DeploymentId("summarizer");
         Map<String, String> overrides = Map.of(
-                DeploymentFile.fullKey(id, "max-replicas"), "12",
-                DeploymentFile.fullKey(id, "autoscaling.slo.wait"), "250ms",
-                DeploymentFile.fullKey(id, "max-ongoing-requests"), "3",
-                DeploymentFile.fullKey(id, "swell.metrics-pusher.interval"), "500ms");
+                ConfigurationFile.fullKey(id, "max-replicas"), "12",
+                ConfigurationFile.fullKey(id, "autoscaling.slo.wait"), "250ms",
+                ConfigurationFile.fullKey(id, "max-ongoing-requests"), "3",
+                ConfigurationFile.fullKey(id, "swell.metrics-pusher.interval"), "500ms");
 
-        SwellSettings settings = DeploymentFile.readProcess(file(content), overrides, "by hand");
+        SwellSettings settings = ConfigurationFile.read(file(content)).settings(overrides, "by hand");
 
         DeploymentConfig deployment = settings.deployments().get(0);
         assertThat(deployment.autoscaling().maxReplicas()).isEqualTo(12);
         assertThat(deployment.autoscaling().sloWait()).contains(Duration.ofMillis(250));
         assertThat(deployment.maxOngoingRequests()).isEqualTo(3);
         assertThat(settings.metricsPusher().interval()).isEqualTo(Duration.ofMillis(500));
-        assertThat(DeploymentFile.readProcess(file(content), Map.of(), "by hand")
+        assertThat(ConfigurationFile.read(file(content))
+                        .settings(Map.of(), "by hand")
                         .deployments())
-                .isEqualTo(DeploymentFile.read(file(content)));
+                .isEqualTo(Reading.deployments(file(content)));
     }
 
     @Test
     void anOverrideMayBeAListInJson() throws IOException {
         String steps = "[{\"replicas\":7,\"period\":\"30s\"}]";
-        String key = DeploymentFile.fullKey(new DeploymentId("a"), "target-tracking.scale-up.policies");
+        String key = ConfigurationFile.fullKey(new DeploymentId("a"), "target-tracking.scale-up.policies");
 
         SwellSettings settings =
-                DeploymentFile.readProcess(file("a { autoscaling {} }"), Map.of(key, steps), "by hand");
+                ConfigurationFile.read(file("a { autoscaling {} }")).settings(Map.of(key, steps), "by hand");
 
         assertThat(settings.deployments()
                         .get(0)
@@ -84,21 +85,19 @@ final class DeploymentFileTest {
     @Test
     void reportsAnInvalidOverrideWithItsOrigin() throws IOException {
         DeploymentId id = new DeploymentId("a");
-        assertThatThrownBy(() -> DeploymentFile.readProcess(
-                        file("a { autoscaling { min-replicas = 3 } }"),
-                        Map.of(DeploymentFile.fullKey(id, "max-replicas"), "2"),
-                        "by hand"))
+        assertThatThrownBy(() -> ConfigurationFile.read(file("a { autoscaling { min-replicas = 3 } }"))
+                        .settings(Map.of(ConfigurationFile.fullKey(id, "max-replicas"), "2"), "by hand"))
                 .hasMessage(
                         "swell.deployments.a.autoscaling.max-replicas must be at least 1 and not below min-replicas, was: 2"
                                 + " (by hand)");
-        assertThatThrownBy(() -> DeploymentFile.readProcess(
-                        file("a { autoscaling {} }"), Map.of(DeploymentFile.fullKey(id, "no.such"), "2"), "by hand"))
+        assertThatThrownBy(() -> ConfigurationFile.read(file("a { autoscaling {} }"))
+                        .settings(Map.of(ConfigurationFile.fullKey(id, "no.such"), "2"), "by hand"))
                 .hasMessageContaining("swell.deployments.a.no is not a known key");
     }
 
     @Test
     void equalPartsOfDeploymentsAreShared() throws IOException {
-        List<DeploymentConfig> deployments = DeploymentFile.read(file(
+        List<DeploymentConfig> deployments = Reading.deployments(file(
                 "a { autoscaling { max-replicas = 7 } }, b { autoscaling { max-replicas = 7 } }, c { replicas = 7 }"));
         assertThat(deployments.get(0).autoscaling()).isSameAs(deployments.get(1).autoscaling());
         assertThat(deployments.get(0).resources()).isSameAs(deployments.get(2).resources());
@@ -137,7 +136,7 @@ final class DeploymentFileTest {
                   autoscaling { initial-replicas = 500, min-replicas = three }
                 }
                 """);
-        assertThatThrownBy(() -> DeploymentFile.read(file))
+        assertThatThrownBy(() -> Reading.deployments(file))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessage(
                         """
@@ -171,7 +170,7 @@ final class DeploymentFileTest {
                   deployment-defaults { max-ongoing-requests = 0, autoscaling.policy = 5, surplus = 1 }
                   deployments { a { autoscaling {} }, b { replicas = x } }
                 }""");
-        assertThat(Reading.problemsOf(() -> DeploymentFile.read(file)))
+        assertThat(Reading.problemsOf(() -> Reading.deployments(file)))
                 .extracting(it -> it.key() + " " + it.rule())
                 .containsExactly(
                         "swell.deployment-defaults.autoscaling.policy must be text",
@@ -183,19 +182,9 @@ final class DeploymentFileTest {
     @Test
     void checksAllSectionsOfAWholeConfiguration() throws IOException {
         Path file = file("swell { handle.death-grace = 5, deployments { a {} } }");
-        assertThat(Reading.problemsOf(() -> DeploymentFile.read(file)))
+        assertThat(Reading.problemsOf(() -> Reading.deployments(file)))
                 .extracting(ConfigProblem::key)
                 .containsExactly("swell.handle.death-grace");
-    }
-
-    @Test
-    void usesTheDefaultsOfTheProcessThatReadsIt() throws IOException {
-        Path file = file("a {}");
-        assertThat(DeploymentFile.read(file, Reading.over("swell.deployment-defaults.max-ongoing-requests = 9"))
-                        .get(0)
-                        .maxOngoingRequests())
-                .isEqualTo(9);
-        assertThat(DeploymentFile.read(file).get(0).maxOngoingRequests()).isEqualTo(5);
     }
 
     @Test
@@ -206,7 +195,7 @@ final class DeploymentFileTest {
                 include "common.conf"
                 a = ${base} { resources.cpu = 2 }
                 a.handler-config { path = ${PATH}, none = ${?SWELL_IS_NOT_SET} }""");
-        DeploymentConfig a = DeploymentFile.read(file).get(0);
+        DeploymentConfig a = Reading.deployments(file).get(0);
         assertThat(a.handlerConfig()).startsWith("{\"path\":").doesNotContain("none");
         assertThat(a.resources().amounts()).isEqualTo(Map.of("cpu", 2.0, "memory", 1_073_741_824.0));
     }
@@ -220,7 +209,7 @@ final class DeploymentFileTest {
             })
     void includesNothingFromAUrl(String what) throws IOException {
         Path file = file("include " + what);
-        assertThatThrownBy(() -> DeploymentFile.read(file))
+        assertThatThrownBy(() -> Reading.deployments(file))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessageContaining(file + " cannot be read: only local files can be included, was: ");
     }
@@ -228,17 +217,17 @@ final class DeploymentFileTest {
     @Test
     void reportsInvalidHoconWithItsLine() throws IOException {
         Path file = file("a {\n  replicas = 3\n");
-        List<ConfigProblem> problems = Reading.problemsOf(() -> DeploymentFile.read(file));
+        List<ConfigProblem> problems = Reading.problemsOf(() -> Reading.deployments(file));
         assertThat(problems).hasSize(1);
         assertThat(problems.get(0).rule()).startsWith("cannot be read: ");
         assertThat(problems.get(0).origin()).isEqualTo(file + ":3");
-        assertThatThrownBy(() -> DeploymentFile.read(file)).hasCauseInstanceOf(ConfigException.Parse.class);
+        assertThatThrownBy(() -> Reading.deployments(file)).hasCauseInstanceOf(ConfigException.Parse.class);
     }
 
     @Test
     void reportsASubstitutionWithoutValueWithItsLine() throws IOException {
         Path file = file("a {\n  replicas = ${SWELL_IS_NOT_SET}\n}");
-        assertThat(Reading.problemsOf(() -> DeploymentFile.read(file)))
+        assertThat(Reading.problemsOf(() -> Reading.deployments(file)))
                 .containsExactly(new ConfigProblem(
                         file.toString(), "cannot be read: ${SWELL_IS_NOT_SET} has no value", "", file + ":2"));
     }
@@ -246,7 +235,7 @@ final class DeploymentFileTest {
     @Test
     void reportsAMissingFile() {
         Path file = directory.resolve("missing.conf");
-        assertThat(Reading.problemsOf(() -> DeploymentFile.read(file)))
+        assertThat(Reading.problemsOf(() -> Reading.deployments(file)))
                 .extracting(ConfigProblem::toString)
                 .containsExactly(file + " must be a file that exists");
     }
@@ -255,7 +244,7 @@ final class DeploymentFileTest {
     @ValueSource(strings = {"", "swell.deployments {}", "a = null"})
     void reportsAFileWithoutADeployment(String content) throws IOException {
         Path file = file(content);
-        assertThat(Reading.problemsOf(() -> DeploymentFile.read(file)))
+        assertThat(Reading.problemsOf(() -> Reading.deployments(file)))
                 .extracting(ConfigProblem::toString)
                 .containsExactly(file + " must declare a deployment");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -42,5 +43,9 @@ final class Reading {
 
     static List<ConfigProblem> problemsOf(ThrowingCallable reading) {
         return catchThrowableOfType(InvalidConfiguration.class, reading).problems();
+    }
+
+    static List<DeploymentConfig> deployments(Path file) {
+        return ConfigurationFile.read(file).settings().deployments();
     }
 }

@@ -1,7 +1,6 @@
 package io.swell.shared.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,25 +71,6 @@ final class SwellSettingsTest {
                         "must be at least 2 x metrics-pusher.interval",
                         "3s",
                         "String:2"));
-    }
-
-    @Test
-    void checksReplacedDeploymentsByTheSameRules() {
-        SwellSettings settings = Reading.settings();
-        DeploymentConfig brisk = Reading.deployment("autoscaling.look-back-period = 2s");
-        assertThat(settings.withDeployments(List.of(brisk)).deployments()).containsExactly(brisk);
-        SwellSettings slow = Reading.settings("swell { metrics-pusher.interval = 2s, controller.report-expiry = 4s }");
-        assertThatThrownBy(() -> slow.withDeployments(List.of(brisk)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("deployments.it.autoscaling.look-back-period must be at least"
-                        + " 2 x metrics-pusher.interval, was: 2s");
-    }
-
-    @Test
-    void deploymentNamesMustBeDistinct() {
-        DeploymentConfig twin = Reading.deployment();
-        assertThatThrownBy(() -> Reading.settings().withDeployments(List.of(twin, twin)))
-                .hasMessage("deployments must have distinct names, was: [it, it]");
     }
 
     @Test

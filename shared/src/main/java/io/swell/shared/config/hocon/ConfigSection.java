@@ -10,6 +10,8 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.NearestKey;
+import io.swell.shared.config.hocon.Require.BrokenRule;
+import io.swell.shared.config.hocon.Require.BrokenRules;
 import io.swell.shared.input.ShortText;
 import java.time.Duration;
 import java.util.ArrayList;

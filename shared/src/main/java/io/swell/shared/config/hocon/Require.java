@@ -1,9 +1,12 @@
 package io.swell.shared.config.hocon;
 
 import io.swell.shared.config.DurationText;
+import io.swell.shared.config.hocon.Require.BrokenRule;
+import java.io.Serial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The rules of one record. The constructor of a record lists them; all are checked before one exception reports every
@@ -78,5 +81,38 @@ public final class Require {
 
     private static String text(Object value) {
         return value instanceof Duration duration ? DurationText.of(duration) : value.toString();
+    }
+
+    /**
+     * A rule that a value breaks.
+     *
+     * @param key relative to the section of the rule
+     * @param involved all keys of the rule, {@code key} first: if one of them cannot be read, the rule is not reported
+     */
+    record BrokenRule(String key, String rule, String value, List<String> involved) {
+
+        @Override
+        public String toString() {
+            return key + " " + rule + ", was: " + value;
+        }
+    }
+
+    /** All rules that the components of a record break, one line each. */
+    static final class BrokenRules extends IllegalArgumentException {
+
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        @SuppressWarnings("serial") // List.copyOf is serializable, its type does not say so
+        private final List<BrokenRule> rules;
+
+        BrokenRules(List<BrokenRule> rules) {
+            super(rules.stream().map(BrokenRule::toString).collect(Collectors.joining("\n")));
+            this.rules = List.copyOf(rules);
+        }
+
+        List<BrokenRule> rules() {
+            return rules;
+        }
     }
 }
