@@ -30,9 +30,6 @@ public final class Contenders {
 
     private static final String TARGET = "autoscaling.target-ongoing-requests";
 
-    /** The policy whose set-point is a share of late requests instead of a target. */
-    private static final String ADAPTIVE = "adaptive";
-
     private static final String VIOLATIONS = "autoscaling.slo.violations";
     private static final List<Double> VIOLATION_RATES = List.of(0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1);
 
@@ -108,7 +105,7 @@ public final class Contenders {
     }
 
     private List<SetPoint> setPoints(String policy) {
-        boolean isAdaptive = policy.equals(ADAPTIVE);
+        boolean isAdaptive = policy.equals(AutoscalingConfig.ADAPTIVE);
         List<Double> points = isAdaptive ? VIOLATION_RATES : SetPoint.SHARES;
         return points.stream()
                 .map(value -> new SetPoint(

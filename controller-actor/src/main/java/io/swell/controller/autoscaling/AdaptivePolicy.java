@@ -3,16 +3,13 @@ package io.swell.controller.autoscaling;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.shared.config.AutoscalingConfig;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sizes for {@code slo.wait}: tells {@link AdaptiveSizing} what happened since the previous evaluation. It evaluates when a
  * report brings news, at most five times a second, and shortly after the next report was due if none came.
  */
-final class AdaptivePolicy implements WatchingPolicy {
-
-    static final String NAME = "adaptive";
+final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     private static final long SHORTEST_INTERVAL_MICROS = 200_000;
     private static final long LONGEST_INTERVAL_MICROS = 1_500_000;
@@ -34,21 +31,17 @@ final class AdaptivePolicy implements WatchingPolicy {
     private double seenQueued;
     private double seenOngoing;
     private long dueMicros = Long.MIN_VALUE;
-    private boolean isRestored;
+
+    /** A saved state that waits for the first evaluation, which has the settings. */
+    private byte @Nullable [] restored;
+
     private boolean hasLearned;
 
     @Override
     public void watch(AutoscalingContext context) {
         AdaptiveSizing its = sizing;
         if (its == null || slots != context.slots() || !context.config().equals(config)) {
-            config = context.config();
-            slots = context.slots();
-            sizing = sizing(context.config(), context.slots(), context.target());
-            hasLearned = false;
-            continueFrom(context);
-        } else if (isRestored) {
-            its.continueFrom(Math.max(1, context.target()));
-            continueFrom(context);
+            begin(context);
         } else if (!hasNews(context)) {
             return;
         } else if (context.nowMicros() - seenMicros < SHORTEST_INTERVAL_MICROS) {
@@ -65,8 +58,17 @@ final class AdaptivePolicy implements WatchingPolicy {
     }
 
     /** The first evaluation only reads where the counters stand. */
-    private void continueFrom(AutoscalingContext context) {
-        isRestored = false;
+    private void begin(AutoscalingContext context) {
+        config = context.config();
+        slots = context.slots();
+        sizing = sizing(config, slots, 1);
+        if (restored != null && sizing.restore(restored)) {
+            sizing.continueFrom(Math.max(1, context.target()));
+        } else {
+            sizing = sizing(config, slots, context.target());
+        }
+        restored = null;
+        hasLearned = false;
         wanted = context.target();
         remember(context);
     }
@@ -127,32 +129,30 @@ final class AdaptivePolicy implements WatchingPolicy {
         return toZero ? 0 : Math.max(0, wanted + context.assumedChange() / context.slots());
     }
 
-    /** State from which another instance continues; empty if nothing was learned since the last call. */
-    Optional<byte[]> learned() {
-        AdaptiveSizing its = sizing;
-        if (its == null || !hasLearned) {
-            return Optional.empty();
-        }
-        hasLearned = false;
-        return Optional.of(its.save());
+    @Override
+    public boolean sizesColdStart() {
+        return true;
     }
 
-    /**
-     * Continues from what was learned before, also by another controller. The time in between is ignored, since clocks differ.
-     *
-     * @return false if it cannot be read, or was learned for other settings; then nothing has changed
-     */
-    boolean restore(byte[] learned, AutoscalingConfig configNow, int slotsNow) {
-        AdaptiveSizing its = sizing(configNow, slotsNow, 1);
-        if (!its.restore(learned)) {
-            return false;
+    @Override
+    public byte @Nullable [] state() {
+        if (sizing == null || !hasLearned) {
+            return null;
         }
-        sizing = its;
-        config = configNow;
-        slots = slotsNow;
-        isRestored = true;
         hasLearned = false;
-        return true;
+        return sizing.save();
+    }
+
+    @Override
+    public boolean fits(byte[] state, AutoscalingConfig configNow, int slotsNow) {
+        return sizing(configNow, slotsNow, 1).restore(state);
+    }
+
+    /** The time since it was saved is ignored, since clocks differ. */
+    @Override
+    public void restore(byte[] state) {
+        restored = state;
+        sizing = null;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.shared.config.AutoscalingConfig;
+
 /**
  * Wants as many replicas as give each {@code target-ongoing-requests}: ongoing requests ÷ target, with its fraction.
  *
@@ -8,7 +10,7 @@ package io.swell.controller.autoscaling;
  */
 public final class OngoingRequestsPolicy implements AutoscalingPolicy {
 
-    public static final String NAME = "ongoing-requests";
+    public static final String NAME = AutoscalingConfig.ONGOING_REQUESTS;
 
     @Override
     public double desiredReplicas(AutoscalingContext context) {

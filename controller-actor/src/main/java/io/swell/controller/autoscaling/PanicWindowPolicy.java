@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PanicWindowPolicy implements WatchingPolicy {
 
-    static final String NAME = "panic-window";
-
     private static final long SECOND_MICROS = 1_000_000;
     private static final long TICK_MICROS = 2 * SECOND_MICROS;
 

@@ -26,6 +26,7 @@ public final class PolicyInUse {
     private @Nullable Throwable watchFailure;
 
     private long dueMicros = Long.MAX_VALUE;
+    private boolean sizesColdStart;
 
     /** A custom policy took too long, or is not asked because it did; the message follows "policy … ". */
     public static final class Overran extends RuntimeException {
@@ -53,6 +54,7 @@ public final class PolicyInUse {
         policy = other;
         timer = PolicyNames.isBuiltIn(other) ? null : new PolicyTimer(limit);
         watchFailure = null;
+        sizesColdStart = false;
     }
 
     private <T> T call(long nowMicros, Supplier<T> question) {
@@ -67,6 +69,7 @@ public final class PolicyInUse {
             try {
                 dueMicros = call(context.nowMicros(), () -> {
                     watcher.watch(context);
+                    sizesColdStart = watcher.sizesColdStart();
                     return watcher.dueMicros();
                 });
             } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
@@ -134,19 +137,16 @@ public final class PolicyInUse {
 
     /** Whether it has a state that the next controller continues from. */
     public boolean remembers() {
-        return learns() || policy instanceof RememberingPolicy;
+        return policy instanceof RememberingPolicy;
     }
 
-    /** Whether it is {@code adaptive}, which says itself whether its state has changed. */
-    public boolean learns() {
-        return policy instanceof AdaptivePolicy;
+    /** See {@link WatchingPolicy#sizesColdStart}. */
+    public boolean sizesColdStart() {
+        return sizesColdStart;
     }
 
     /** Its state for the next controller; empty if it has none, fails, takes too long or returns too much. */
     public Optional<byte[]> state(long nowMicros) {
-        if (policy instanceof AdaptivePolicy adaptive) {
-            return adaptive.learned();
-        }
         if (!(policy instanceof RememberingPolicy remembering)) {
             return Optional.empty();
         }
@@ -165,14 +165,14 @@ public final class PolicyInUse {
      * @return false if it cannot; then a new policy has begun
      */
     public boolean restore(byte[] state, AutoscalingConfig config, int slots, long nowMicros) {
-        if (policy instanceof AdaptivePolicy adaptive) {
-            return adaptive.restore(state, config, slots);
-        }
         if (policy instanceof RememberingPolicy remembering) {
             try {
                 return call(nowMicros, () -> {
-                    remembering.restore(state);
-                    return true;
+                    boolean fits = remembering.fits(state, config, slots);
+                    if (fits) {
+                        remembering.restore(state);
+                    }
+                    return fits;
                 });
             } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
                 replace(PolicyNames.policyOrStandIn(config.policy()));

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.NearestKey;
 import io.swell.shared.input.ShortText;
 import java.lang.reflect.InvocationTargetException;
@@ -14,13 +15,17 @@ import java.util.stream.Collectors;
 /** Creates policies by the name that a configuration gives. */
 final class PolicyNames {
 
-    /** Policies that come with Swell. */
+    /** Policies that come with Swell. Commands, messages and the page take their names from here. */
     static final SortedMap<String, Supplier<AutoscalingPolicy>> ALL =
             Collections.unmodifiableSortedMap(new TreeMap<>(Map.<String, Supplier<AutoscalingPolicy>>of(
-                    OngoingRequestsPolicy.NAME, OngoingRequestsPolicy::new,
-                    PanicWindowPolicy.NAME, PanicWindowPolicy::new,
-                    TargetTrackingPolicy.NAME, TargetTrackingPolicy::new,
-                    AdaptivePolicy.NAME, AdaptivePolicy::new)));
+                    AutoscalingConfig.ONGOING_REQUESTS,
+                    OngoingRequestsPolicy::new,
+                    "panic-window",
+                    PanicWindowPolicy::new,
+                    "target-tracking",
+                    TargetTrackingPolicy::new,
+                    AutoscalingConfig.ADAPTIVE,
+                    AdaptivePolicy::new)));
 
     private static final Set<Class<?>> CLASSES = ALL.values().stream()
             .map(Supplier::get)
@@ -37,8 +42,7 @@ final class PolicyNames {
     /** Whether it has a state that the next controller continues from. */
     static boolean remembers(String name) {
         try {
-            AutoscalingPolicy policy = policy(name);
-            return policy instanceof AdaptivePolicy || policy instanceof RememberingPolicy;
+            return policy(name) instanceof RememberingPolicy;
         } catch (IllegalArgumentException e) {
             return false; // the deployment's status says why
         }

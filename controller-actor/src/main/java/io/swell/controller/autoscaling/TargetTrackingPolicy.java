@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TargetTrackingPolicy implements WatchingPolicy {
 
-    static final String NAME = "target-tracking";
-
     private @Nullable Tracker tracker;
     private int wanted;
     private double mean;

@@ -43,4 +43,9 @@ public interface WatchingPolicy extends AutoscalingPolicy {
 
     /** The numbers behind its answer, as part of a sentence; empty for nothing to add. */
     String followed();
+
+    /** Whether it is also asked while requests wait and no replica runs, to start more at once. Read after each {@link #watch}. */
+    default boolean sizesColdStart() {
+        return false;
+    }
 }

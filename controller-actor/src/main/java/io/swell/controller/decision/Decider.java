@@ -92,10 +92,10 @@ final class Decider {
         return seen.running() == 0 && (coverage.certain(load.ongoing()) > 0 || coverage.certain(seen.ongoing()) > 0);
     }
 
-    /** Without a delay. Only {@code adaptive} can say how many the waiting requests need. */
+    /** Without a delay. Few policies can say how many the waiting requests need. */
     private Decision startFirst() {
         int first = Math.max(rules.factors().first(), memory.replicas());
-        if (policy.learns() && ask(load.ongoing()) == DecisionReason.AS_WANTED) {
+        if (policy.sizesColdStart() && ask(load.ongoing()) == DecisionReason.AS_WANTED) {
             first = Math.max(first, wanted);
         }
         desired = first;

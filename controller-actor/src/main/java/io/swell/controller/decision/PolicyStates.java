@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the states of policies that changed and must be saved: of custom policies at most every ten seconds; of {@code
- * adaptive}, which all deployments may use, at most once a minute, spread over that minute.
+ * Finds the states of policies that changed and must be saved: of custom policies at most every ten seconds; of built-in
+ * ones, which all deployments may use, at most once a minute, spread over that minute.
  */
 final class PolicyStates {
 
@@ -22,17 +22,17 @@ final class PolicyStates {
     static final class Keeper {
         private final DeploymentScaler deployment;
         private final DueDeployments.Slot<Keeper> slot = new DueDeployments.Slot<>(this);
-        private final boolean learns;
+        private final boolean isBuiltIn;
         private byte[] kept = {};
         private boolean isDue;
 
         Keeper(DeploymentScaler deployment) {
             this.deployment = deployment;
-            this.learns = deployment.policy().learns();
+            this.isBuiltIn = !deployment.policy().isCustom();
         }
 
         private long dueMicros(long nowMicros) {
-            if (!learns) {
+            if (!isBuiltIn) {
                 return nowMicros + INTERVAL_MICROS;
             }
             long spread = Integer.toUnsignedLong(deployment.id().name().hashCode() * GOLDEN);
@@ -42,9 +42,9 @@ final class PolicyStates {
                     - Math.floorMod(nowMicros - momentInInterval, LEARNED_INTERVAL_MICROS);
         }
 
-        /** {@code adaptive} only returns a state that has changed. */
+        /** A built-in policy only returns a state that has changed, which spares a copy for each deployment. */
         private boolean isNews(byte[] state) {
-            if (learns) {
+            if (isBuiltIn) {
                 return true;
             }
             boolean isNew = !Arrays.equals(state, kept);

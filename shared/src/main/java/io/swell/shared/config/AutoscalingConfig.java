@@ -47,8 +47,11 @@ public record AutoscalingConfig(
         @JsonUnwrapped OverlayConfig overlays,
         boolean downscaleToRecentPeak) {
 
-    private static final String ADAPTIVE = "adaptive";
-    private static final String ONGOING_REQUESTS = "ongoing-requests";
+    /** Name of the default policy if {@code slo.wait} is set. */
+    public static final String ADAPTIVE = "adaptive";
+
+    /** Name of the default policy otherwise. */
+    public static final String ONGOING_REQUESTS = "ongoing-requests";
 
     /** Replaces settings that cannot be read while the rest of the deployment is checked; never returned. */
     static final AutoscalingConfig STAND_IN = new AutoscalingConfig(
