@@ -100,6 +100,7 @@ public final class HostBook {
                         resolver.toSerializationFormat(replica.ref()),
                         path -> known.computeIfAbsent(path, first -> new Parent(++lastParent, first))),
                 replica.requestsAtRisk(),
-                replica.blockedMillis());
+                replica.blockedMillis(),
+                replica.cycle());
     }
 }

@@ -97,10 +97,13 @@ class DeploymentStatusesTest {
                         "",
                         running.ref(),
                         OptionalInt.empty(),
-                        20)));
+                        20,
+                        "a → b → a")));
 
         DeploymentStatus echo = ask(ECHO).orElseThrow();
-        assertThat(echo.reason()).contains("; limited by the handler, which blocks its replica for 20 ms per request");
+        assertThat(echo.reason())
+                .contains("; limited by the handler, which blocks its replica for 20 ms per request")
+                .contains("; calls in the cycle a → b → a found all slots taken");
         assertThat(echo.detail())
                 .as("scripts take an empty detail for an update that has ended")
                 .isEmpty();

@@ -22,6 +22,7 @@ import io.swell.handle.directory.ReachabilitySource;
 import io.swell.handle.directory.ReplicaDirectoryActor;
 import io.swell.handle.reports.LoadRecorderActor;
 import io.swell.handle.reports.MetricsPusherActor;
+import io.swell.handle.routing.CallEvent;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;
@@ -235,6 +236,12 @@ public final class ProcessParts implements HandleRegistry {
     public void answered(AnsweredRequest request) {
         metrics.answered(request);
         requests.answered(request);
+    }
+
+    @Override
+    public void happened(DeploymentId deployment, CallEvent event) {
+        metrics.happened(deployment, event);
+        requests.happened(deployment, event);
     }
 
     /**

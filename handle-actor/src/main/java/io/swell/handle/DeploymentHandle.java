@@ -7,10 +7,14 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PayloadFormat;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * call(…).toCompletableFuture()} and then {@code cancel}, {@code orTimeout}, {@code completeOnTimeout} or the like, on
  * that future and not on one that depends on it. A request that has not begun never begins; the handler of a running
  * one is told, see {@code RequestContext.isAbandoned}.
+ *
+ * <p>A call that a handler makes has the deadline and the priority of its request, and is cancelled with it, unless it is
+ * {@linkplain CallOptions#detached detached}.
  *
  * <p>A handle uses some memory until it is closed.
  *
@@ -105,7 +112,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @param timeout positive; at most 30 days
      */
     public CompletionStage<Res> call(Req request, Duration timeout) {
-        return call(request, timeout, CallContext.ofCall());
+        return call(request, timeout, CallContext.ofCall(), CallOptions.defaults());
     }
 
     /**
@@ -115,30 +122,51 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @param requestId 1 to 128 visible ASCII characters without spaces; need not be unique
      */
     public CompletionStage<Res> call(Req request, Duration timeout, String requestId) {
-        return call(request, timeout, CallContext.ofCall(requestId));
+        return call(request, timeout, CallContext.ofCall(requestId), CallOptions.defaults());
     }
 
-    private CompletionStage<Res> call(Req request, Duration timeout, CallContext context) {
+    /** Calls the deployment with options, such as a priority. */
+    public CompletionStage<Res> call(CallOptions options, Req request) {
+        CallContext context = options.requestId == null ? CallContext.ofCall() : CallContext.ofCall(options.requestId);
+        return call(request, Objects.requireNonNullElse(options.timeout, defaultTimeout), context, options);
+    }
+
+    private CompletionStage<Res> call(Req request, Duration timeout, CallContext context, CallOptions options) {
         Objects.requireNonNull(request, "a request must not be null");
-        Duration wait = checked(timeout);
+        ParentRequest parent = options.isDetached ? null : ParentRequest.current();
+        Duration wait =
+                parent == null ? checked(timeout) : Collections.min(List.of(checked(timeout), parent.remaining()));
         if (closed) {
-            return CompletableFuture.failedFuture(new RequestFailure(
-                    new RequestOutcome.NotRunning(deployment, "its handle was closed"), context.requestId()));
+            return failed(new RequestOutcome.NotRunning(deployment, "its handle was closed"), context);
         }
+        if (parent != null && parent.isAbandoned()) {
+            return failed(new RequestOutcome.Cancelled(deployment, false), context);
+        }
+        CallChain inherited = parent == null ? CallChain.NONE : parent.chainTo(deployment);
+        CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
         Tracing.Step step = TRACING.call(deployment, context);
         ActorRef<HandleCommand> handle = actor();
         HandleCommand.Ticket ticket = new HandleCommand.Ticket();
         CompletionStage<RequestOutcome> outcome = AskPattern.ask(
                 handle,
-                replyTo -> new HandleCommand.Call(request, Optional.of(wait), replyTo, ticket, step.context()),
+                replyTo -> new HandleCommand.Call(
+                        request, Optional.of(wait), replyTo, ticket, step.context(), chain, options.isIdempotent),
                 wait.plus(ASK_MARGIN),
                 system.scheduler());
-        Answer<Res> answer = new Answer<>(() -> handle.tell(new HandleCommand.Cancel(ticket)));
+        Runnable cancel = () -> handle.tell(new HandleCommand.Cancel(ticket));
+        Answer<Res> answer = new Answer<>(cancel);
+        if (parent != null) {
+            parent.adopt(answer, cancel);
+        }
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
                 (arrived, error) -> answer.arrive(() -> response(arrived, error, context.requestId())),
                 system.executionContext());
         return answer;
+    }
+
+    private CompletionStage<Res> failed(RequestOutcome.Failure why, CallContext context) {
+        return CompletableFuture.failedFuture(new RequestFailure(why, context.requestId()));
     }
 
     /** Accepts no more calls. Those under way are answered. */

@@ -8,9 +8,11 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
+import io.swell.handle.routing.CallEvent;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.PendingRequest;
 import io.swell.handle.routing.ReplicaLoad;
@@ -30,7 +32,6 @@ import io.swell.shared.protocol.HandleCommand.SlotOffered;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
-import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      */
     public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements HandleCommand.Local {}
 
-    /** The handle is no longer used: ends when every caller has been answered. */
+    /** The handle is no longer used: ends when every caller has been answered and all streams have ended. */
     enum Close implements HandleCommand.Local {
         INSTANCE,
         /** All calls that were sent before have arrived. */
@@ -150,7 +151,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         this.replicaMessages = new ReplicaMessages(context, id, nanoTime);
         this.timer = new DueTimer(context);
         this.ongoing =
-                new OngoingRequests(id.deployment(), meter, Nanos.of(settings.abandonInterval()), this::onAnswered);
+                new OngoingRequests(id.deployment(), meter, Nanos.of(settings.abandonInterval()), new Reporter());
         ActorRef<HandleCommand> self = context.getSelf();
         this.dispatcher = new RequestDispatcher(ongoing, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
     }
@@ -185,10 +186,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         if (waitsInVain) {
             ongoing.failWaiting(notRunning(LEAVING), now);
+        } else if (ongoing.hasWaiting()) {
+            dispatcher.replicas().whyNotRunning().ifPresent(why -> ongoing.failWaiting(notRunning(why), now));
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));
         reportIfAllAreAnswered();
-        return closed && ongoing.unanswered() == 0 ? Behaviors.stopped() : this;
+        return closed && ongoing.unanswered() == 0 && !ongoing.hasStreams() ? Behaviors.stopped() : this;
     }
 
     private boolean onLocal(HandleCommand command, long now) {
@@ -196,6 +199,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             onRoutesChanged(changed, now);
         } else if (command instanceof ReplicaEnded ended) {
             onReplicaEnded(ended, now);
+        } else if (command instanceof DirectoryNotice.ReplicasUnreachable) {
+            ongoing.retryUnreachable(now);
+            dispatcher.dispatch(now);
         } else if (command instanceof DueTimer.Due due) {
             onDue(due, now);
         } else if (command instanceof StopAccepting stop) {
@@ -220,7 +226,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     private void onCall(Call call, long now) {
         long timeout = Nanos.of(call.timeout().orElse(settings.requestTimeout()));
-        PendingRequest request = new PendingRequest(call.request(), call.context(), call.replyTo()::tell, now, timeout);
+        PendingRequest request = new PendingRequest(
+                call.request(), call.context(), call.chain(), call.idempotent(), call.replyTo()::tell, now, timeout);
         call.ticket().setNote(request);
         Optional<String> why = whyNotAccepting();
         if (why.isPresent()) {
@@ -239,27 +246,32 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private void letWait(PendingRequest request, long now) {
-        int maxQueued = dispatcher.replicas().limits().maxQueuedRequests();
-        if (OngoingRequests.waitingInJvm() >= mostWaiting) {
-            String why = mostWaiting + " requests wait in this process already, which is the limit for its memory";
-            ongoing.reject(request, new Rejected(id.deployment(), maxQueued, why), now);
-            return;
-        }
-        boolean othersWait = ongoing.hasWaiting();
-        if (!ongoing.queue(request, maxQueued, now)) {
-            ongoing.reject(request, new Rejected(id.deployment(), maxQueued), now);
+        boolean isMemoryFull = OngoingRequests.waitingInJvm() >= mostWaiting;
+        boolean isFirst = request.chain().rank() > ongoing.highestRank();
+        if (!ongoing.queue(
+                request, isMemoryFull ? 0 : dispatcher.replicas().limits().maxQueuedRequests(), now)) {
+            String why = isMemoryFull
+                    ? mostWaiting + " requests wait in this process already, which is the limit for its memory"
+                    : "";
+            count(isMemoryFull ? CallEvent.REFUSED_MEMORY : CallEvent.REFUSED_QUEUE_FULL);
+            ongoing.reject(request, ongoing.rejection(why), now);
             return;
         }
         if (dispatcher.replicas().isEmpty() || ongoing.hasGrownALot()) {
             registry.urgent(id.deployment());
         }
-        if (!othersWait) {
+        if (isFirst) {
             dispatcher.dispatch(now);
         }
     }
 
     private void onRequestCompleted(RequestCompleted completed, long now) {
-        onAnswer(completed.requestId(), completed.inLine(), () -> replicaMessages.read(completed.response()), now);
+        onAnswer(
+                completed.requestId(),
+                completed.inLine(),
+                completed.streaming(),
+                () -> replicaMessages.read(completed.response()),
+                now);
     }
 
     private void onRequestFailed(RequestFailed failed, long now) {
@@ -267,11 +279,13 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         onAnswer(
                 failed.requestId(),
                 failed.inLine(),
+                false,
                 () -> new HandlerFailed(id.deployment(), failed.errorType(), failed.message()),
                 now);
     }
 
-    private void onAnswer(long requestId, boolean inLine, Supplier<RequestOutcome> outcome, long now) {
+    private void onAnswer(
+            long requestId, boolean inLine, boolean streaming, Supplier<RequestOutcome> outcome, long now) {
         ReplicaLoad replica = ongoing.replicaOf(requestId);
         if (replica == null) {
             HandleLog.unexpectedAnswer(id, requestId);
@@ -282,7 +296,11 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         } else {
             replica.leaveLine();
         }
-        ongoing.answered(requestId, outcome, now);
+        if (streaming) {
+            ongoing.answeredWithStreams(requestId, outcome, now);
+        } else {
+            ongoing.answered(requestId, outcome, now);
+        }
         dispatcher.onSlotFreed(now);
     }
 
@@ -328,16 +346,33 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         int lost = ongoing.replicaEnded(ended.replica(), now);
         if (lost > 0) {
             HandleLog.lostWithReplica(id, ended.replica(), lost);
+            dispatcher.dispatch(now);
         }
     }
 
-    private void onAnswered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
-        TRACING.waited(context, tookNanos, waitedNanos);
-        RunningReplicas replicas = dispatcher.replicas();
-        boolean isLate =
-                waitedNanos > replicas.limits().sloWait().map(Nanos::of).orElse(Nanos.LONGEST);
-        registry.answered(new AnsweredRequest(
-                id.deployment(), replicas.isOfDeployment(), context, outcome, waitedNanos, tookNanos, isLate));
+    /** Names that the controller has not confirmed are not counted: callers can use any number of them. */
+    private void count(CallEvent event) {
+        if (dispatcher.replicas().isOfDeployment()) {
+            registry.happened(id.deployment(), event);
+        }
+    }
+
+    private final class Reporter implements OngoingRequests.Listener {
+
+        @Override
+        public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
+            TRACING.waited(context, tookNanos, waitedNanos);
+            RunningReplicas replicas = dispatcher.replicas();
+            boolean isLate =
+                    waitedNanos > replicas.limits().sloWait().map(Nanos::of).orElse(Nanos.LONGEST);
+            registry.answered(new AnsweredRequest(
+                    id.deployment(), replicas.isOfDeployment(), context, outcome, waitedNanos, tookNanos, isLate));
+        }
+
+        @Override
+        public void happened(CallEvent event) {
+            count(event);
+        }
     }
 
     private void onDue(DueTimer.Due due, long now) {
@@ -371,7 +406,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private void reportIfAllAreAnswered() {
-        if (ongoing.unanswered() == 0) {
+        if (!awaitingAllAnswers.isEmpty() && ongoing.unanswered() == 0) {
             awaitingAllAnswers.forEach(replyTo -> replyTo.tell(Done.getInstance()));
             awaitingAllAnswers = List.of();
         }

@@ -1,6 +1,7 @@
 package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
+import io.swell.handle.routing.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
@@ -20,4 +21,7 @@ public interface HandleRegistry {
 
     /** A caller has been answered. Called on the handle's thread for each request; must return at once. */
     default void answered(AnsweredRequest request) {}
+
+    /** A request was retried, hedged or refused. Called on the handle's thread; must return at once. */
+    default void happened(DeploymentId deployment, CallEvent event) {}
 }

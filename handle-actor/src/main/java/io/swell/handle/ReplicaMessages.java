@@ -67,6 +67,8 @@ final class ReplicaMessages {
             }
             Payload content = payload;
             long attempt = request.id();
+            // A request that is served before older ones takes their place in the replica's queue of processes.
+            long waitedNanos = Math.max(request.waitedNanos(nowNanos), nextWaitedNanos);
             Unsent unsent = channel.send(
                     payload,
                     () -> new Execute(
@@ -74,11 +76,10 @@ final class ReplicaMessages {
                             content,
                             request.remaining(nanoTime.getAsLong()),
                             self,
-                            1 + request.waitedNanos(nowNanos) / 1_000,
+                            1 + waitedNanos / 1_000,
                             nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
-                            request.context().requestId(),
-                            request.context().traceparent(),
-                            request.context().tracestate()),
+                            request.context(),
+                            request.isRepeat() ? request.chain().again() : request.chain()),
                     replica);
             if (unsent != null) {
                 request.waitsToBeSent(unsent::withdraw);

@@ -41,6 +41,7 @@ final class RequestDispatcher {
 
     void use(Routes newer) {
         routes = newer;
+        ongoing.use(newer.replicas());
     }
 
     /**
@@ -48,7 +49,7 @@ final class RequestDispatcher {
      * slot.
      */
     boolean sendAtOnce(PendingRequest request, long now) {
-        Optional<ReplicaLoad> free = ongoing.hasWaiting() ? Optional.empty() : chooseInTurn(now);
+        Optional<ReplicaLoad> free = ongoing.hasWaiting() ? Optional.empty() : chooseInTurn(request, now);
         free.ifPresent(replica -> {
             ongoing.assign(request, replica, now);
             send(request, now);
@@ -63,14 +64,21 @@ final class RequestDispatcher {
         RunningReplicas replicas = routes.replicas();
         WaitingLine line = replicas.line();
         while (ongoing.hasWaiting() && !replicas.isEmpty()) {
-            Optional<ReplicaLoad> free = chooseInTurn(now);
+            PendingRequest next = ongoing.next(now);
+            if (next == null) {
+                break;
+            }
+            Optional<ReplicaLoad> free = chooseInTurn(next, now);
             if (free.isPresent()) {
                 long sloWait = replicas.limits().sloWait().map(Nanos::of).orElse(Nanos.LONGEST);
-                send(ongoing.assignNext(free.get(), sloWait, now), now);
-                line.passOn(turn);
-            } else if (!line.join(turn)) {
+                ongoing.assignWaiting(next, free.get(), sloWait, now);
+                send(next, now);
+                line.passOn(turn, ongoing.highestRank());
+            } else if (line.isTurnOf(turn) && ongoing.postpone(next, now)) {
+                line.passOn(turn, ongoing.highestRank());
+            } else if (!line.join(turn, ongoing.highestRank())) {
                 // it was in the queue while it checked: slots released from here on wake the first handle
-                pauseEndNanos = line.isTurnOf(turn) ? replicas.nextTry(now) : OptionalLong.empty();
+                pauseEndNanos = line.isTurnOf(turn) ? replicas.nextTry(next, now) : OptionalLong.empty();
                 return;
             }
         }
@@ -98,11 +106,8 @@ final class RequestDispatcher {
 
     /** The caller gave up. */
     void cancel(PendingRequest request, long now) {
-        if (ongoing.cancel(request, now)) {
-            abandon(request, now);
-        } else {
-            onSlotFreed(now); // it may have had a slot, or been the last waiting request
-        }
+        ongoing.cancel(request, now);
+        onSlotFreed(now); // it may have had a slot, or been the last waiting request
     }
 
     /** Leaves the queue when the handle ends. */
@@ -121,14 +126,36 @@ final class RequestDispatcher {
         return due;
     }
 
-    private Optional<ReplicaLoad> chooseInTurn(long now) {
+    private Optional<ReplicaLoad> chooseInTurn(PendingRequest request, long now) {
         RunningReplicas replicas = routes.replicas();
-        return replicas.line().isTurnOf(turn) ? PowerOfTwoChoices.choose(replicas, now, random) : Optional.empty();
+        return replicas.line().isTurnOf(turn)
+                ? PowerOfTwoChoices.choose(replicas, request, now, random)
+                : Optional.empty();
     }
 
     private void expire(long now) {
         String whyWaiting = replicas().isEmpty() ? replicas().detail() : "";
-        ongoing.expire(now, whyWaiting).forEach(request -> abandon(request, now));
+        for (PendingRequest request : ongoing.expire(now, whyWaiting)) {
+            if (request.isRunning()) {
+                hedge(request, now);
+            } else {
+                abandon(request, now);
+            }
+        }
+    }
+
+    /** A hedge takes only a slot that no other request waits for. */
+    private void hedge(PendingRequest request, long now) {
+        Optional<ReplicaLoad> free = ongoing.hasWaiting() ? Optional.empty() : chooseInTurn(request, now);
+        free.ifPresent(replica -> {
+            PendingRequest hedge = ongoing.hedge(request, replica, now);
+            if (hedge != null) {
+                send(hedge, now);
+            } else {
+                replica.release();
+                replicas().line().slotFreed(turn);
+            }
+        });
     }
 
     /**

@@ -6,6 +6,8 @@ import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import java.time.Duration;
+import java.util.Optional;
 
 /** A request ended without an answer of user code. Has no stack trace, which would only show the handle. */
 public final class RequestFailure extends RuntimeException {
@@ -67,11 +69,16 @@ public final class RequestFailure extends RuntimeException {
     }
 
     /**
-     * Whether user code has certainly not run, so that the request can be repeated safely. A request that may run twice
-     * can also be repeated after {@link Kind#TIMEOUT} and {@link Kind#REPLICA_LOST}.
+     * Whether user code has certainly not run, or has declined the request, so that it can be repeated safely. A request
+     * that may run twice can also be repeated after {@link Kind#TIMEOUT} and {@link Kind#REPLICA_LOST}.
      */
     public boolean isRetryable() {
         return retryable;
+    }
+
+    /** For {@link Kind#QUEUE_FULL}, how long the replicas need for the requests that waited; empty if that is not known. */
+    public Optional<Duration> retryAfter() {
+        return failure instanceof Rejected rejected ? rejected.retryAfter() : Optional.empty();
     }
 
     /** What the caller named the request, or else a random name; handlers get it with the request. */

@@ -9,10 +9,13 @@ import akka.serialization.SerializationExtension;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.Routes;
+import io.swell.handle.routing.CallEvent;
+import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.routing.WaitingLine;
 import io.swell.shared.config.HandleSettings;
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ReplicaId;
@@ -28,6 +31,8 @@ import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +63,7 @@ final class HandleBench implements AutoCloseable {
     final TestProbe<RequestOutcome> caller = kit.createTestProbe();
     final AtomicInteger urgent = new AtomicInteger();
     final List<AnsweredRequest> answered = new CopyOnWriteArrayList<>();
+    final List<CallEvent> events = new CopyOnWriteArrayList<>();
 
     private final ManualTime scheduler = ManualTime.get(kit.system());
     private final AtomicLong nanoTime = new AtomicLong(1_000_000_000);
@@ -65,6 +71,8 @@ final class HandleBench implements AutoCloseable {
     private final Map<String, ReplicaLoad> loads = new HashMap<>();
     private final Map<String, TestProbe<ReplicaCommand>> replicas = new HashMap<>();
     private final WaitingLine line = new WaitingLine();
+    private final CallHistory history = new CallHistory();
+    private RoutingConfig routing = RoutingConfig.DEFAULT;
     private long lastHandle;
     private long lastNonsense;
     private Optional<Duration> sloWait = Optional.empty();
@@ -97,6 +105,10 @@ final class HandleBench implements AutoCloseable {
         return new ReplicaId(ECHO, name);
     }
 
+    void setRouting(RoutingConfig other) {
+        routing = other;
+    }
+
     void setSloWait(Duration wait) {
         sloWait = Optional.of(wait);
     }
@@ -124,9 +136,9 @@ final class HandleBench implements AutoCloseable {
         }
         Map<ReplicaId, ActorRef<ReplicaCommand>> refs = new HashMap<>();
         replicas.forEach((name, probe) -> refs.put(id(name), probe.getRef()));
-        RoutingLimits limits = new RoutingLimits(maxOngoing, maxQueued, sloWait);
+        RoutingLimits limits = new RoutingLimits(maxOngoing, maxQueued, sloWait, routing);
         handle.tell(new RoutesChanged(
-                new Routes(new RunningReplicas(1, availability, detail, limits, routable, line), refs)));
+                new Routes(new RunningReplicas(1, availability, detail, limits, routable, line, history, null), refs)));
     }
 
     /** Sends the handle an invalid routing table, which has no address for its replica. */
@@ -142,6 +154,32 @@ final class HandleBench implements AutoCloseable {
 
     void call(ActorRef<HandleCommand> handle, Object request, Duration timeout) {
         handle.tell(new Call(request, Optional.of(timeout), caller.getRef()));
+    }
+
+    void call(ActorRef<HandleCommand> handle, Object request, CallChain chain) {
+        handle.tell(new Call(
+                request,
+                Optional.empty(),
+                caller.getRef(),
+                new HandleCommand.Ticket(),
+                CallContext.NONE,
+                chain,
+                false));
+    }
+
+    /** Lets replica r1 answer enough requests for the process to know its response time. */
+    void learnResponseTime(ActorRef<HandleCommand> handle, Duration time) {
+        route(handle, "r1");
+        for (int i = 0; i < 20; i++) {
+            call(handle, i);
+            Execute execute = executed("r1", i);
+            settle(handle);
+            advance(time, handle);
+            complete(execute, i);
+            caller.receiveMessage();
+        }
+        settle(handle);
+        advance(Duration.ofSeconds(1), handle);
     }
 
     /** Waits until the replica has a request with this content. */
@@ -235,6 +273,11 @@ final class HandleBench implements AutoCloseable {
         @Override
         public void answered(AnsweredRequest request) {
             answered.add(request);
+        }
+
+        @Override
+        public void happened(DeploymentId deployment, CallEvent event) {
+            events.add(event);
         }
     }
 }

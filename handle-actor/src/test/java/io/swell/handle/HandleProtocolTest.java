@@ -38,6 +38,7 @@ class HandleProtocolTest {
                 new HandleCommand.Cancel(new HandleCommand.Ticket()),
                 new HandleCommand.SlotOffered(HandleBench.id("r1"), false),
                 new DirectoryNotice.ReplicaEnded(HandleBench.id("r1")),
+                new DirectoryNotice.ReplicasUnreachable(),
                 new DirectoryNotice.RoutesChanged(Routes.NOT_KNOWN_YET));
         List<Class<?>> known = new ArrayList<>(Arrays.asList(HandleCommand.class.getPermittedSubclasses()));
         known.remove(HandleCommand.Local.class);

@@ -17,7 +17,8 @@ public interface RequestContext {
 
     /**
      * Runs work of this request on another thread than that of {@code handle}, as in {@code thenCompose}: its calls of other
-     * deployments keep the request's id and trace. Calls made by {@code handle} itself do so anyway.
+     * deployments keep the request's id, trace, deadline and priority, and are cancelled with it.
+     * Calls made by {@code handle} itself do so anyway.
      */
     default <T extends @Nullable Object> T within(Supplier<T> work) {
         return work.get();

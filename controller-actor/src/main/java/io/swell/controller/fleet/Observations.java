@@ -51,6 +51,7 @@ final class Observations {
             }
         }
         replica.setBlockedMillis(observed.blockedMillis());
+        replica.setCycle(observed.cycle());
         if (replica.shownIn(sequence, observed.place()) && replica.isRunning()) {
             attention.routingChanged(deployment.id());
         }

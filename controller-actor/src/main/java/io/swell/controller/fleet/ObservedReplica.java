@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param place address of its actor, for handles
  * @param requestsAtRisk requests in progress that a drain might not let finish; empty if its host does not count them
  * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
+ * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
  */
 public record ObservedReplica(
         ReplicaId replica,
@@ -21,7 +22,8 @@ public record ObservedReplica(
         String detail,
         @Nullable ReplicaPlace place,
         OptionalInt requestsAtRisk,
-        long blockedMillis) {
+        long blockedMillis,
+        String cycle) {
 
     /** Its phase, as its host reports it. */
     public enum Phase {

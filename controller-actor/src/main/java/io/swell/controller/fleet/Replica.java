@@ -25,6 +25,7 @@ final class Replica {
     private long countedMicros = Long.MIN_VALUE;
 
     private long blockedMillis;
+    private String cycle = "";
     private String flaw = "";
     private @Nullable ReplicaPlace place;
 
@@ -144,6 +145,15 @@ final class Replica {
     /** How long each request blocks its thread while others wait; 0 if it is not limited by that. */
     long blockedMillis() {
         return blockedMillis;
+    }
+
+    void setCycle(String deployments) {
+        cycle = deployments;
+    }
+
+    /** Deployments whose calls to each other have needed its spare slots; empty for none. */
+    String cycle() {
+        return cycle;
     }
 
     /** Address of its actor; null before its host has reported it. */

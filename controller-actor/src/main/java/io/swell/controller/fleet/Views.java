@@ -125,6 +125,18 @@ final class Views {
     }
 
     private static String limit(DeploymentState deployment) {
+        Stream<String> cycle = deployment.replicas(Replica::isRunning).stream()
+                .map(Replica::cycle)
+                .filter(text -> !text.isEmpty())
+                .sorted()
+                .limit(1)
+                .map(text -> "calls in the cycle " + text + " found all slots taken and needed spare ones");
+        return Stream.concat(Stream.of(blocking(deployment)), cycle)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String blocking(DeploymentState deployment) {
         long blockedMillis = deployment.replicas(Replica::isRunning).stream()
                 .mapToLong(Replica::blockedMillis)
                 .max()

@@ -44,7 +44,7 @@ final class FakeHost {
             replicas.put(
                     replica,
                     new ObservedReplica(
-                            replica, start.template().version(), Phase.STARTING, "", null, OptionalInt.empty(), 0));
+                            replica, start.template().version(), Phase.STARTING, "", null, OptionalInt.empty(), 0, ""));
         } else if (operation instanceof Drain && known != null && known.phase() == Phase.RUNNING) {
             show(replica, Phase.DRAINING, "");
         } else if (operation instanceof Stop) {
@@ -56,8 +56,8 @@ final class FakeHost {
     void show(ReplicaId replica, Phase phase, String detail) {
         replicas.computeIfPresent(
                 replica,
-                (id, before) ->
-                        new ObservedReplica(replica, before.version(), phase, detail, null, OptionalInt.empty(), 0));
+                (id, before) -> new ObservedReplica(
+                        replica, before.version(), phase, detail, null, OptionalInt.empty(), 0, ""));
         unheard.changed(replica);
     }
 
@@ -66,7 +66,7 @@ final class FakeHost {
         replicas.computeIfPresent(
                 replica,
                 (id, before) -> new ObservedReplica(
-                        replica, before.version(), before.phase(), "", null, OptionalInt.empty(), millis));
+                        replica, before.version(), before.phase(), "", null, OptionalInt.empty(), millis, ""));
         unheard.changed(replica);
     }
 
@@ -96,7 +96,8 @@ final class FakeHost {
                         replica.detail(),
                         null,
                         OptionalInt.of(known.getOrDefault(replica.replica(), 0)),
-                        replica.blockedMillis());
+                        replica.blockedMillis(),
+                        "");
     }
 
     void lose(ReplicaId replica) {

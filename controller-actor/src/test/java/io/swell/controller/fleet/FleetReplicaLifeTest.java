@@ -94,6 +94,6 @@ final class FleetReplicaLifeTest {
 
     private static ObservedReplica observed(Phase phase) {
         return new ObservedReplica(
-                new ReplicaId(new DeploymentId("echo"), "r1"), "v1", phase, "boom", null, OptionalInt.empty(), 0);
+                new ReplicaId(new DeploymentId("echo"), "r1"), "v1", phase, "boom", null, OptionalInt.empty(), 0, "");
     }
 }

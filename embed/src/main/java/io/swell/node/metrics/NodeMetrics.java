@@ -12,6 +12,7 @@ import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.routing.CallEvent;
 import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -117,12 +118,21 @@ public final class NodeMetrics implements Extension {
         }
     }
 
+    /** A request of this process was retried, hedged or refused. */
+    public void happened(DeploymentId deployment, CallEvent event) {
+        if (isCounting) {
+            count(() -> requests.happened(deployment, event));
+        }
+    }
+
     /** A listener that counts the replicas of this process and their requests. */
     public ReplicaListener replicas() {
         return new ReplicaListener() {
             @Override
             public void served(DeploymentId deployment, long nanos) {
-                count(() -> replicas.served(deployment, nanos));
+                if (isCounting) {
+                    count(() -> replicas.served(deployment, nanos));
+                }
             }
 
             @Override

@@ -6,6 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.RequestFailure.Kind;
+import io.swell.handle.routing.CallEvent;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -22,6 +24,12 @@ final class RequestMeters {
     /** Label for all names that the controller has not confirmed: callers can use any number of them. */
     static final String UNKNOWN = "(unknown)";
 
+    private static final Map<String, String> EVENTS = Map.of(
+            "retries", "Requests that were repeated at another replica.",
+            "hedges", "Slow requests that were also sent to a second replica.",
+            "refusals", "Requests, retries and hedges that were not sent to a replica.",
+            "outliers", "Times that a replica began to get fewer calls.");
+
     /**
      * The metrics of one deployment. All outcomes are registered at the first request, so that the first failure shows
      * as a rise.
@@ -29,6 +37,7 @@ final class RequestMeters {
     private record Meters(
             Counter completed,
             Map<Kind, Counter> failed,
+            Map<CallEvent, Counter> events,
             Counter late,
             Timer waits,
             Timer durations,
@@ -39,9 +48,19 @@ final class RequestMeters {
             for (Kind kind : Kind.values()) {
                 failed.put(kind, requests(deployment, kind.name().toLowerCase(Locale.ROOT), registry));
             }
+            Map<CallEvent, Counter> events = new EnumMap<>(CallEvent.class);
+            for (CallEvent event : CallEvent.values()) {
+                events.put(
+                        event,
+                        Counter.builder("swell." + event.kind())
+                                .description(EVENTS.get(event.kind()))
+                                .tags("deployment", deployment, "reason", event.reason())
+                                .register(registry));
+            }
             return new Meters(
                     requests(deployment, "completed", registry),
                     failed,
+                    events,
                     Counter.builder("swell.requests.late")
                             .description("Requests that waited longer than slo.wait.")
                             .tag("deployment", deployment)
@@ -60,7 +79,9 @@ final class RequestMeters {
         }
 
         Stream<Meter> all() {
-            return Stream.concat(Stream.of(completed, late, waits, durations), failed.values().stream());
+            return Stream.concat(
+                    Stream.of(completed, late, waits, durations),
+                    Stream.concat(failed.values().stream(), events.values().stream()));
         }
 
         Counter of(RequestOutcome outcome) {
@@ -98,6 +119,11 @@ final class RequestMeters {
             meters.waits().record(request.waitedNanos(), TimeUnit.NANOSECONDS);
             meters.durations().record(request.tookNanos(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    void happened(DeploymentId deployment, CallEvent event) {
+        Meters meters = byDeployment.computeIfAbsent(deployment.name(), name -> Meters.of(name, registry));
+        Objects.requireNonNull(meters.events().get(event)).increment();
     }
 
     /** Removes the metrics of deployments without requests since the last call: they may have been removed. */

@@ -2,6 +2,7 @@ package io.swell.node.requests;
 
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.RequestFailure;
+import io.swell.handle.routing.CallEvent;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.NotableRequests.Notable;
@@ -11,13 +12,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
  * Remembers requests of one deployment: for each of the last minutes the {@value #MOST_SLOW} slowest, for each kind of
- * failure the latest {@value #MOST_FAILED}, and how long all requests waited.
+ * failure the latest {@value #MOST_FAILED}, how long all requests waited, and how many were retried, hedged or refused.
  */
 final class DeploymentRequests {
 
@@ -42,13 +44,21 @@ final class DeploymentRequests {
 
     private final DeploymentWaits waits;
 
+    /** By minute, newest first. */
+    private final Deque<Map<CallEvent, Long>> events = new ArrayDeque<>();
+
     DeploymentRequests(long nowMillis) {
         waits = new DeploymentWaits(nowMillis);
+        events.addFirst(new EnumMap<>(CallEvent.class));
         minutes.addFirst(new PriorityQueue<>(BY_TIME_TAKEN));
     }
 
     void waited(long nanos) {
         waits.count(nanos);
+    }
+
+    synchronized void happened(CallEvent event) {
+        events.getFirst().merge(event, 1L, Long::sum);
     }
 
     boolean isSlow(long tookNanos) {
@@ -78,13 +88,16 @@ final class DeploymentRequests {
     /** Begins another minute. Returns whether nothing is left to remember. */
     synchronized boolean turnMinute(long nowMillis) {
         minutes.addFirst(new PriorityQueue<>(BY_TIME_TAKEN));
+        events.addFirst(new EnumMap<>(CallEvent.class));
         if (minutes.size() > MINUTES) {
+            events.removeLast();
             minutes.removeLast();
         }
         slowNanos = 0;
         failures.values().forEach(latest -> latest.removeIf(request -> nowMillis - request.at() > MEMORY_MILLIS));
         failures.values().removeIf(Collection::isEmpty);
         return failures.isEmpty()
+                && counts().isEmpty()
                 && minutes.stream().allMatch(Collection::isEmpty)
                 && waits.all().isEmpty();
     }
@@ -104,7 +117,17 @@ final class DeploymentRequests {
                         .flatMap(Collection::stream)
                         .sorted(Comparator.comparingLong(Notable::at).reversed())
                         .toList(),
-                waits.all());
+                waits.all(),
+                counts());
+    }
+
+    private List<NotableRequests.Count> counts() {
+        Map<CallEvent, Long> sums = new EnumMap<>(CallEvent.class);
+        events.forEach(minute -> minute.forEach((event, count) -> sums.merge(event, count, Long::sum)));
+        return sums.entrySet().stream()
+                .map(sum -> new NotableRequests.Count(
+                        sum.getKey().kind(), sum.getKey().reason(), sum.getValue()))
+                .toList();
     }
 
     private static Notable notable(AnsweredRequest request, long nowMillis, String failure, String error) {

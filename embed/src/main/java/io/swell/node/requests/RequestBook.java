@@ -1,6 +1,7 @@
 package io.swell.node.requests;
 
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.routing.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.RequestOutcome;
@@ -42,6 +43,13 @@ public final class RequestBook {
         } else if (requests.isSlow(request.tookNanos())) {
             requests.slow(request, clock.millis());
         }
+    }
+
+    /** Counts a retry, a hedge or the like. */
+    public void happened(DeploymentId deployment, CallEvent event) {
+        deployments
+                .computeIfAbsent(deployment, name -> new DeploymentRequests(clock.millis()))
+                .happened(event);
     }
 
     /** Forgets old requests. To be called once a minute. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.routing.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.trace.CallContext;
@@ -31,6 +32,22 @@ class RequestMetersTest {
                         .counter()
                         .count())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void countsRetriesAndRefusalsByReason() {
+        meters.happened(new DeploymentId("echo"), CallEvent.RETRY_UNREACHABLE);
+
+        assertThat(registry.get("swell.retries")
+                        .tag("reason", "unreachable")
+                        .counter()
+                        .count())
+                .isOne();
+        assertThat(registry.get("swell.refusals")
+                        .tag("reason", "retry_budget")
+                        .counter()
+                        .count())
+                .isZero();
     }
 
     private void call(String deployment) {

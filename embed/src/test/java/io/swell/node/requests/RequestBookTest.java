@@ -3,7 +3,10 @@ package io.swell.node.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.routing.CallEvent;
+import io.swell.node.management.view.RequestsView;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.NotableRequests.Notable;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -14,6 +17,8 @@ import io.swell.testsupport.ManualClock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +30,19 @@ class RequestBookTest {
     private final ManualClock clock = new ManualClock();
     private final long start = clock.millis();
     private final RequestBook book = new RequestBook(clock);
+
+    @Test
+    void countsRetriesForFiveMinutesAndTheViewAddsThoseOfAllNodes() {
+        for (int minute = 0; minute < 7; minute++) {
+            book.turnMinute();
+            book.happened(ECHO, CallEvent.RETRY_TRY_AGAIN);
+        }
+
+        Optional<NotableRequests> ofNode = Optional.of(book.of(ECHO));
+        assertThat(RequestsView.of("echo", Map.of("one", ofNode, "other", ofNode))
+                        .counts())
+                .containsExactly(new NotableRequests.Count("retries", "try_again", 10));
+    }
 
     @Test
     void keepsTheSlowestRequestsOfTheLastFiveMinutes() {

@@ -4,6 +4,7 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.routing.CallCounts;
+import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.CallShare;
 import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
@@ -33,6 +34,7 @@ final class DeploymentTable {
 
     private final String hintIfUnknown;
     private final WaitingLine line = new WaitingLine();
+    private final CallHistory history = new CallHistory();
     private final Map<ReplicaId, KnownReplica> replicas = new LinkedHashMap<>();
     private final Set<ActorRef<HandleCommand>> handles = new HashSet<>();
     private @Nullable DeploymentRoutes latest;
@@ -187,6 +189,8 @@ final class DeploymentTable {
                 .setReachable(reachable));
         if (reachable) {
             line.slotFreed(null);
+        } else if (replicas.values().stream().anyMatch(replica -> replica.isAt(address))) {
+            tellAll(new DirectoryNotice.ReplicasUnreachable());
         }
     }
 
@@ -257,6 +261,7 @@ final class DeploymentTable {
                 state.limits(),
                 routable,
                 line,
+                history,
                 trialNow == null || tried.isEmpty() ? null : new Tried(tried, trialNow.share()));
         return new Routes(running, refs);
     }

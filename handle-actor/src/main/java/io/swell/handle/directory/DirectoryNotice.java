@@ -11,4 +11,7 @@ public sealed interface DirectoryNotice extends HandleCommand.Local {
 
     /** No answer of this replica will arrive any more. */
     record ReplicaEnded(ReplicaId replica) implements DirectoryNotice {}
+
+    /** The node of some replicas has become unreachable. Their answers may still arrive. */
+    record ReplicasUnreachable() implements DirectoryNotice {}
 }

@@ -1,18 +1,20 @@
 package io.swell.handle.routing;
 
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, from its arrival until its caller is answered and no replica has it any more. Only {@link
+ * One attempt of a call, from its arrival until no caller waits for it and no replica has it any more. Only {@link
  * OngoingRequests} changes its state.
  *
  * <pre>
- * NEW ──► WAITING ◄──► RUNNING ──► ABANDONED (the caller has given up, the replica still has it)
+ * NEW ──► WAITING ◄──► RUNNING ──► ABANDONED (no caller waits for it, the replica still has it)
  *            └────────────┴────────────┴──► ENDED
  * </pre>
  */
@@ -32,6 +34,8 @@ public final class PendingRequest {
 
     private final Object content;
     private final CallContext context;
+    private final CallChain chain;
+    private final boolean idempotent;
     private final Consumer<RequestOutcome> caller;
     private final long arrivedNanos;
     private final long deadlineNanos;
@@ -44,13 +48,31 @@ public final class PendingRequest {
 
     boolean countedLate;
 
-    /** How long it waited for its replica; {@link #WAITS} while it waits. */
+    /** All attempts of its call; null while this is the only one. */
+    @Nullable
+    Attempts attempts;
+
+    private boolean isRepeat;
+
+    /** Whether another attempt decides the outcome of the call. */
+    boolean isSuperseded;
+
+    /** Whether the caller has a response whose streams keep the slot. */
+    boolean isStreaming;
+
+    /** Whether it waits outside of the queue, because only replicas that its call has tried have room. */
+    boolean isPostponed;
+
+    /** How long its call waited for its first replica; {@link #WAITS} until then. */
     long waitNanos = WAITS;
+
+    /** When it was assigned to its replica. */
+    long sentNanos;
 
     /** Takes the message to the replica back if it has not been sent; null if it was sent at once. */
     private @Nullable BooleanSupplier unsent;
 
-    /** When it is due next: its deadline, later the next message to its replica. */
+    /** When it is due next: the time to hedge it, its deadline, later the next message to its replica. */
     long dueNanos;
 
     /** Its index in {@link DueTimes}; -1 for none. */
@@ -67,18 +89,64 @@ public final class PendingRequest {
 
     /** A new request without a context; its caller is answered exactly once. */
     public PendingRequest(Object content, Consumer<RequestOutcome> caller, long nowNanos, long timeoutNanos) {
-        this(content, CallContext.NONE, caller, nowNanos, timeoutNanos);
+        this(content, CallContext.NONE, CallChain.NONE, false, caller, nowNanos, timeoutNanos);
     }
 
     /** A request that arrives now; the caller is told its outcome exactly once. */
     public PendingRequest(
-            Object content, CallContext context, Consumer<RequestOutcome> caller, long nowNanos, long timeoutNanos) {
+            Object content,
+            CallContext context,
+            CallChain chain,
+            boolean idempotent,
+            Consumer<RequestOutcome> caller,
+            long nowNanos,
+            long timeoutNanos) {
         this.content = content;
         this.context = context;
+        this.chain = chain;
+        this.idempotent = idempotent;
         this.caller = caller;
         this.arrivedNanos = nowNanos;
         this.deadlineNanos = nowNanos + timeoutNanos;
         this.dueNanos = deadlineNanos;
+    }
+
+    /** Another attempt of the same call, for another replica than the one that has this attempt. */
+    PendingRequest again() {
+        if (attempts == null) {
+            attempts = new Attempts(this);
+        }
+        PendingRequest repeat =
+                new PendingRequest(content, context, chain, idempotent, caller, arrivedNanos, timeoutNanos());
+        repeat.attempts = attempts;
+        repeat.isRepeat = true;
+        repeat.waitNanos = waitNanos;
+        attempts.add(repeat, replica());
+        return repeat;
+    }
+
+    /** The other attempts of its call that may still answer the caller. */
+    List<PendingRequest> others() {
+        return attempts == null ? List.of() : attempts.openBeside(this);
+    }
+
+    /** Whether this replica has or had an attempt of its call. */
+    boolean hasTried(ReplicaLoad other) {
+        return other == replica || (attempts != null && attempts.hasTried(other));
+    }
+
+    /** The chain of its call. */
+    public CallChain chain() {
+        return chain;
+    }
+
+    /** Whether it is a retry or a hedge. */
+    public boolean isRepeat() {
+        return isRepeat;
+    }
+
+    boolean isIdempotent() {
+        return idempotent;
     }
 
     public Object content() {
@@ -112,6 +180,15 @@ public final class PendingRequest {
         return unsent != null && unsent.getAsBoolean();
     }
 
+    /** Whether a replica has it and its caller waits. */
+    public boolean isRunning() {
+        return stage == Stage.RUNNING;
+    }
+
+    boolean isOpen() {
+        return stage == Stage.WAITING || stage == Stage.RUNNING;
+    }
+
     public boolean hasEnded() {
         return stage == Stage.ENDED;
     }
@@ -126,7 +203,11 @@ public final class PendingRequest {
 
     /** Time until the caller's timeout; not positive afterwards. */
     public Duration remaining(long nowNanos) {
-        return Duration.ofNanos(deadlineNanos - nowNanos);
+        return Duration.ofNanos(remainingNanos(nowNanos));
+    }
+
+    long remainingNanos(long nowNanos) {
+        return deadlineNanos - nowNanos;
     }
 
     public long waitedNanos(long nowNanos) {

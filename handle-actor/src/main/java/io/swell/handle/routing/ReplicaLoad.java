@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaLoad {
 
-    /** Until a connection that had no room is checked again: 10 ms, which is as exact as Akka's timer. */
-    private static final long CONNECTION_PAUSE_NANOS = 10_000_000;
+    /** Until room that no message announces is checked for again: 10 ms, which is as exact as Akka's timer. */
+    static final long SHORTEST_PAUSE_NANOS = 10_000_000;
 
     private final ReplicaId replica;
     private final AtomicInteger reserved = new AtomicInteger();
+    private final ReplicaScore score = new ReplicaScore();
     private volatile BooleanSupplier connectionHasRoom = () -> true;
     private volatile boolean reachable = true;
     private volatile boolean draining;
@@ -37,6 +38,9 @@ public final class ReplicaLoad {
     private volatile @Nullable CallCounts counts;
 
     private long pauseNanos;
+
+    /** Until when the replica is not asked for a spare slot; null if it has never refused one. */
+    private volatile @Nullable Long sparePauseEndNanos;
 
     public ReplicaLoad(ReplicaId replica) {
         this.replica = replica;
@@ -54,6 +58,21 @@ public final class ReplicaLoad {
     /** Whether a request may be sent now, with at most {@code max} of this process at once. */
     public boolean hasRoom(int max, long nowNanos) {
         return couldHaveRoom(max) && !isPaused(nowNanos) && connectionHasRoom.getAsBoolean();
+    }
+
+    /** The same for a request that may use spare slots. It does not wait for an offer, since all slots may wait for it. */
+    boolean hasSpareRoom(int max, long nowNanos) {
+        Long pauseEnd = sparePauseEndNanos;
+        return couldHaveRoom(max) && (pauseEnd == null || nowNanos - pauseEnd >= 0) && connectionHasRoom.getAsBoolean();
+    }
+
+    /** The replica refused a request that may use spare slots. */
+    void refusedSpare(long nowNanos) {
+        sparePauseEndNanos = nowNanos + SHORTEST_PAUSE_NANOS;
+    }
+
+    ReplicaScore score() {
+        return score;
     }
 
     /** Sets what tells whether more may be sent to the replica's process; without it there is no limit. */
@@ -82,7 +101,7 @@ public final class ReplicaLoad {
         counts = book;
     }
 
-    /** A call has ended for its caller. */
+    /** An attempt has ended. Attempts count, not calls, since retries would hide a bad configuration. */
     void ended(boolean hasFailed) {
         CallCounts book = counts;
         if (book != null) {
@@ -166,9 +185,18 @@ public final class ReplicaLoad {
         this.reachable = reachable;
     }
 
+    boolean isReachable() {
+        return reachable;
+    }
+
+    /** Whether it takes requests when it has room. */
+    boolean isUsable() {
+        return reachable && !draining;
+    }
+
     /** Whether only a pause prevents requests. */
     boolean couldHaveRoom(int max) {
-        return reserved.get() < max && reachable && !draining;
+        return reserved.get() < max && isUsable();
     }
 
     boolean isPaused(long nowNanos) {
@@ -177,6 +205,6 @@ public final class ReplicaLoad {
 
     /** When to check again whether a request may be sent. */
     long nextTryNanos(long nowNanos) {
-        return isPaused(nowNanos) ? pauseEndNanos : nowNanos + CONNECTION_PAUSE_NANOS;
+        return isPaused(nowNanos) ? pauseEndNanos : nowNanos + SHORTEST_PAUSE_NANOS;
     }
 }

@@ -4,8 +4,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue, first in, first out unless requests wait too long. Requests are linked directly: every operation is O(1),
- * also removal from the middle, and an empty queue needs no memory.
+ * A bounded queue with a lane for each {@linkplain io.swell.shared.trace.CallChain#rank rank}. A lane is first in, first out
+ * unless requests wait too long. Requests are linked directly: no operation depends on their number, not even removal from the
+ * middle, and an empty queue needs no memory.
  */
 final class RequestQueue {
 
@@ -15,81 +16,137 @@ final class RequestQueue {
     /** No limit. */
     static final int UNLIMITED = -1;
 
-    private @Nullable PendingRequest first;
-    private @Nullable PendingRequest last;
+    /** The requests of one rank. */
+    private static final class Lane {
+        private final int rank;
+        private @Nullable Lane lower;
+        private @Nullable PendingRequest first;
+        private @Nullable PendingRequest last;
+
+        Lane(int rank, @Nullable Lane lower) {
+            this.rank = rank;
+            this.lower = lower;
+        }
+
+        /** Links two requests; null makes the other one an end of the lane. */
+        void join(@Nullable PendingRequest before, @Nullable PendingRequest after) {
+            if (before == null) {
+                first = after;
+            } else {
+                before.next = after;
+            }
+            if (after == null) {
+                last = before;
+            } else {
+                after.previous = before;
+            }
+        }
+    }
+
+    /** The highest lane that has requests; lower ones may be empty. */
+    private @Nullable Lane top;
+
     private int size;
 
     static long allWaiting() {
         return ALL_WAITING.sum();
     }
 
-    /** Adds a request at the end, unless {@code max} are waiting already; {@link #UNLIMITED} for no limit. */
+    /** Adds a request at the end of its lane, unless {@code max} are waiting already; {@link #UNLIMITED} for no limit. */
     boolean offer(PendingRequest request, int max) {
         if (max != UNLIMITED && size >= max) {
             return false;
         }
-        link(last, request, null);
+        Lane lane = laneOf(request);
+        link(lane, lane.last, request, null);
         return true;
     }
 
-    /** Adds a request again at the front, without a limit, since it was accepted before. */
+    /** Adds a request again at the front of its lane, without a limit, since it was accepted before. */
     void giveBack(PendingRequest request) {
-        link(null, request, first);
+        Lane lane = laneOf(request);
+        link(lane, null, request, lane.first);
     }
 
-    /** The request that has waited longest. */
+    /** The request of the highest rank that has waited longest. */
     @Nullable
     PendingRequest peek() {
-        return first;
+        return top == null ? null : top.first;
     }
 
     /**
-     * The request to serve next. That is the one that has waited longest, until it has used half of its time: then more
-     * requests arrive than can be answered, and the newest is served, whose caller will still wait for the answer. In order of
-     * arrival, all would be served just before their callers give up.
+     * The request to serve next. That is the one of the highest rank that has waited longest, until it has used half of the
+     * time that it can wait: then more requests arrive than can be answered, and the newest is served, whose caller will still
+     * wait for the answer. In order of arrival, all would be served just before their callers give up.
+     *
+     * @param responseNanos how long a replica usually needs
      */
     @Nullable
-    PendingRequest next(long nowNanos) {
-        return first != null && 2 * first.waitedNanos(nowNanos) > first.timeoutNanos() ? last : first;
+    PendingRequest next(long responseNanos, long nowNanos) {
+        if (top == null || top.first == null) {
+            return null;
+        }
+        return 2 * top.first.waitedNanos(nowNanos) > top.first.timeoutNanos() - responseNanos ? top.last : top.first;
+    }
+
+    /** The newest request of the lowest rank, if that is below this one. Never a retry, whose call may have begun. */
+    @Nullable
+    PendingRequest lastBelow(int rank) {
+        PendingRequest found = null;
+        for (Lane lane = top; lane != null; lane = lane.lower) {
+            if (lane.rank < rank && lane.last != null && lane.last.attempts == null) {
+                found = lane.last;
+            }
+        }
+        return found;
     }
 
     /** Removes a request from any position. */
     void remove(PendingRequest request) {
-        if (request.previous == null && request != first) {
+        Lane lane = top;
+        while (lane != null && lane.rank != request.chain().rank()) {
+            lane = lane.lower;
+        }
+        if (lane == null || (request.previous == null && request != lane.first)) {
             throw new IllegalStateException("this request does not wait here");
         }
-        join(request.previous, request.next);
+        lane.join(request.previous, request.next);
         request.previous = null;
         request.next = null;
         size--;
         ALL_WAITING.decrement();
+        while (top != null && top.first == null) {
+            top = top.lower;
+        }
     }
 
     int size() {
         return size;
     }
 
-    private void link(@Nullable PendingRequest before, PendingRequest request, @Nullable PendingRequest after) {
-        if (request.previous != null || request.next != null || request == first) {
-            throw new IllegalStateException("this request waits already");
+    private Lane laneOf(PendingRequest request) {
+        int rank = request.chain().rank();
+        if (top == null || top.rank < rank) {
+            top = new Lane(rank, top);
         }
-        join(before, request);
-        join(request, after);
-        size++;
-        ALL_WAITING.increment();
+        Lane lane = top;
+        while (lane.rank != rank) {
+            if (lane.lower == null || lane.lower.rank < rank) {
+                lane.lower = new Lane(rank, lane.lower);
+            }
+            lane = lane.lower;
+        }
+        return lane;
     }
 
-    /** Links two requests; null makes the other one an end of the queue. */
-    private void join(@Nullable PendingRequest before, @Nullable PendingRequest after) {
-        if (before == null) {
-            first = after;
-        } else {
-            before.next = after;
+    private void link(
+            Lane lane, @Nullable PendingRequest before, PendingRequest request, @Nullable PendingRequest after) {
+        if (request.previous != null || request.next != null || request == lane.first) {
+            throw new IllegalStateException("this request waits already");
         }
-        if (after == null) {
-            last = before;
-        } else {
-            after.previous = before;
-        }
+        lane.join(before, request);
+        lane.join(request, after);
+        size++;
+        ALL_WAITING.increment();
     }
 }

@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas to which a handle may send requests. Immutable, but all handles of the process and all versions of the
- * list share its loads and its queue.
+ * list share its loads, its queue and its history.
  *
  * @param version grows with every list of the deployment; 0 before the first
  * @param detail why no replica runs; may be empty
@@ -25,12 +26,13 @@ public record RunningReplicas(
         RoutingLimits limits,
         List<ReplicaLoad> replicas,
         WaitingLine line,
+        CallHistory history,
         @Nullable Tried tried) {
 
     /** Replicas with a configuration that is tried, and the share of the calls that they get. */
     public record Tried(List<ReplicaLoad> replicas, CallShare share) {}
 
-    /** Replicas while no configuration is tried. */
+    /** Replicas without earlier calls, while no configuration is tried. */
     public RunningReplicas(
             long version,
             Availability availability,
@@ -38,7 +40,7 @@ public record RunningReplicas(
             RoutingLimits limits,
             List<ReplicaLoad> replicas,
             WaitingLine line) {
-        this(version, availability, detail, limits, replicas, line, null);
+        this(version, availability, detail, limits, replicas, line, new CallHistory(), null);
     }
 
     /** Most waiting requests before a handle knows its deployment's limit. Generous, since that time is short. */
@@ -81,6 +83,31 @@ public record RunningReplicas(
                 isEmpty() ? Optional.of(detail.isEmpty() ? "its replicas cannot start" : detail) : Optional.empty();
             case UNKNOWN -> Optional.of(detail.isEmpty() ? "there is no such deployment" : detail);
         };
+    }
+
+    boolean avoidsOutliers() {
+        return replicas.size() > 1 && limits.routing().avoidOutliers();
+    }
+
+    /** Whether any replica would take an ordinary request now. */
+    boolean hasRoom(long nowNanos) {
+        return replicas.stream().anyMatch(replica -> replica.hasRoom(limits.maxOngoingRequests(), nowNanos));
+    }
+
+    /** How long the replicas need for so many requests, at least 1 ms; empty without replicas or response times. */
+    Optional<Duration> timeFor(int requests) {
+        double responseNanos = (double) history.times().medianNanos();
+        double slots = (double) replicas.size() * limits.maxOngoingRequests();
+        return responseNanos == 0 || slots == 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.max(1, Math.round(requests * responseNanos / slots / 1e6))));
+    }
+
+    /** When to check again for a replica that takes this request; empty if only the end of another one makes room. */
+    public OptionalLong nextTry(PendingRequest request, long nowNanos) {
+        return request.chain().spareSlots() > 0
+                ? OptionalLong.of(nowNanos + ReplicaLoad.SHORTEST_PAUSE_NANOS)
+                : nextTry(nowNanos);
     }
 
     /** When to check again for a replica that takes a request; empty if all slots are taken. */

@@ -1,7 +1,10 @@
 package io.swell.handle.routing;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the first handle is woken, whenever a slot may be free. It takes one slot, and then leaves or goes to the end
  * if it needs more; then the next one is woken. So every free slot is used, without polling, and every handle gets its
- * turn.
+ * turn. Handles whose next request has a higher rank come first.
  *
  * <p>A handle checks for free slots again after joining, since a slot released before has not woken it.
  */
@@ -21,7 +24,14 @@ public final class WaitingLine {
         void wake();
     }
 
-    private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private record Place(int rank, long number) {}
+
+    private static final Comparator<Place> ORDER =
+            Comparator.comparingInt(Place::rank).reversed().thenComparingLong(Place::number);
+
+    private final Map<Waiter, Place> places = new HashMap<>();
+    private final NavigableMap<Place, Waiter> waiters = new TreeMap<>(ORDER);
+    private long lastNumber;
     private boolean headWoken;
     /** Length of the queue, so that checks whether it is empty need no lock. */
     private volatile int length;
@@ -46,15 +56,22 @@ public final class WaitingLine {
             return false;
         }
         synchronized (this) {
-            return waiters.size() > (waiters.contains(waiter) ? 1 : 0);
+            return waiters.size() > (places.containsKey(waiter) ? 1 : 0);
         }
     }
 
-    /** Joins at the end unless it is in the queue, and returns whether it joined. */
-    public synchronized boolean join(Waiter waiter) {
-        boolean isNew = waiters.add(waiter);
-        length = waiters.size();
-        return isNew;
+    /** Joins behind the handles of this rank, unless it is among them, and returns whether it joined. */
+    public boolean join(Waiter waiter, int rank) {
+        Waiter woken;
+        synchronized (this) {
+            Place place = places.get(waiter);
+            if (place != null && place.rank() == rank) {
+                return false;
+            }
+            woken = afterMoving(waiter, rank);
+        }
+        wake(woken);
+        return true;
     }
 
     /** Leaves the queue. No effect if it is not in it. */
@@ -64,10 +81,10 @@ public final class WaitingLine {
         }
     }
 
-    /** Goes to the end after it got a slot and needs another. No effect if it is not in the queue. */
-    public void passOn(Waiter waiter) {
-        if (length > 1) {
-            wake(afterPassingOn(waiter));
+    /** Goes behind the handles of the rank of its next request, after it got a slot. No effect if it is not in the queue. */
+    public void passOn(Waiter waiter, int rank) {
+        if (length > 0) {
+            wake(afterPassingOn(waiter, rank));
         }
     }
 
@@ -80,18 +97,34 @@ public final class WaitingLine {
 
     private synchronized @Nullable Waiter afterLeaving(Waiter waiter) {
         boolean wasHead = head() == waiter;
-        waiters.remove(waiter);
+        remove(waiter);
         length = waiters.size();
         return wasHead ? newHead() : null;
     }
 
-    private synchronized @Nullable Waiter afterPassingOn(Waiter waiter) {
-        if (waiters.size() < 2 || head() != waiter) {
+    private synchronized @Nullable Waiter afterPassingOn(Waiter waiter, int rank) {
+        return head() == waiter ? afterMoving(waiter, rank) : null;
+    }
+
+    private @Nullable Waiter afterMoving(Waiter waiter, int rank) {
+        boolean wasHead = head() == waiter;
+        remove(waiter);
+        Place place = new Place(rank, ++lastNumber);
+        places.put(waiter, place);
+        waiters.put(place, waiter);
+        length = waiters.size();
+        if (head() == waiter) {
+            headWoken = false;
             return null;
         }
-        waiters.remove(waiter);
-        waiters.add(waiter);
-        return newHead();
+        return wasHead ? newHead() : null;
+    }
+
+    private void remove(Waiter waiter) {
+        Place place = places.remove(waiter);
+        if (place != null) {
+            waiters.remove(place);
+        }
     }
 
     private synchronized @Nullable Waiter headUnless(@Nullable Waiter by) {
@@ -109,7 +142,7 @@ public final class WaitingLine {
     }
 
     private @Nullable Waiter head() {
-        return waiters.isEmpty() ? null : waiters.iterator().next();
+        return waiters.isEmpty() ? null : waiters.firstEntry().getValue();
     }
 
     private static void wake(@Nullable Waiter waiter) {

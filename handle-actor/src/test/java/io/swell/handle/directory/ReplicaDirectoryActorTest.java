@@ -194,6 +194,7 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         ReplicaLoad load = table().replicas().replicas().get(0);
         reach(NodeState.UNREACHABLE);
+        handle.expectMessage(new DirectoryNotice.ReplicasUnreachable());
         assertThat(load.hasRoom(1, 0)).isFalse();
         tell(1, 2, false, change(ECHO, List.of(r2), List.of()));
         assertThat(table().replicas().replicas())
@@ -209,6 +210,7 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         ReplicaLoad old = table().replicas().replicas().get(0);
         reach(NodeState.UNREACHABLE);
+        handle.expectMessage(new DirectoryNotice.ReplicasUnreachable());
         reach(NodeState.REMOVED);
         tell(1, 2, false, change(ECHO, List.of(r2), List.of()));
         ReplicaLoad fresh = table().replicas().replicas().get(1);
@@ -222,7 +224,7 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         Routes routes = table();
         TestProbe<String> wakes = kit.createTestProbe();
-        routes.replicas().line().join(() -> wakes.getRef().tell("wake"));
+        routes.replicas().line().join(() -> wakes.getRef().tell("wake"), 0);
         reach(NodeState.UNREACHABLE);
         wakes.expectNoMessage(Duration.ZERO);
         reach(NodeState.REACHABLE);

@@ -68,7 +68,7 @@ class CallShareTest {
     }
 
     private static Optional<ReplicaLoad> choose(RunningReplicas running) {
-        return PowerOfTwoChoices.choose(running, 0, new SplittableRandom(1));
+        return PowerOfTwoChoices.choose(running, Loads.request(), 0, new SplittableRandom(1));
     }
 
     private RunningReplicas running(CallShare share) {
@@ -79,6 +79,7 @@ class CallShareTest {
                 new RoutingLimits(1, -1, Optional.empty()),
                 others,
                 new WaitingLine(),
+                new CallHistory(),
                 new Tried(List.of(tried), share));
     }
 

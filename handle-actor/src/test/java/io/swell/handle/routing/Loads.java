@@ -5,6 +5,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -37,5 +38,15 @@ final class Loads {
         for (int i = 0; i < slots; i++) {
             replica.tryReserve(Integer.MAX_VALUE);
         }
+    }
+
+    static PendingRequest request() {
+        return new PendingRequest("request", outcome -> {}, 0, 1);
+    }
+
+    static PendingRequest assignNext(OngoingRequests ongoing, ReplicaLoad replica, long sloWaitNanos, long now) {
+        PendingRequest next = Objects.requireNonNull(ongoing.next(now));
+        ongoing.assignWaiting(next, replica, sloWaitNanos, now);
+        return next;
     }
 }

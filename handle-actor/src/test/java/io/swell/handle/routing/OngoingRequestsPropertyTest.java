@@ -2,8 +2,11 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -12,9 +15,17 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -22,17 +33,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Answers, refusals, deadlines and ends of replicas come in random order and repeatedly. Still every caller is answered
- * once, every slot is released once, and the meter agrees at every step.
+ * Answers, streams, refusals, deadlines, hedges, cut links and ends of replicas come in random order and repeatedly. Still
+ * every caller is answered once, every slot is released once, only idempotent requests run twice, and the meter agrees at
+ * every step.
  */
 class OngoingRequestsPropertyTest {
 
     private static final int STEPS = 4_000;
     private static final int MAX_ONGOING = 3;
     private static final int MAX_QUEUED = 8;
+    private static final long TICK = 10_000_000;
 
+    private final Set<CallEvent> events = EnumSet.noneOf(CallEvent.class);
     private final LoadMeter meter = new LoadMeter(0);
-    private final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, 7);
+    private final OngoingRequests ongoing =
+            new OngoingRequests(Loads.ECHO, meter, 7 * TICK, new OngoingRequests.Listener() {
+                @Override
+                public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {}
+
+                @Override
+                public void happened(CallEvent event) {
+                    events.add(event);
+                }
+            });
+    private final CallHistory history = new CallHistory();
+    private RunningReplicas table = RunningReplicas.NOT_KNOWN_YET;
+
+    /** By call, the attempts that were sent and neither refused nor declined. */
+    private final Map<Object, Set<Long>> runs = new HashMap<>();
+
     private final List<ReplicaLoad> replicas = new ArrayList<>(Loads.replicas(4));
     private final List<List<RequestOutcome>> answersByRequest = new ArrayList<>();
     /** Every id ever used, so that answers also come twice, late and from replicas that ended. */
@@ -47,8 +76,23 @@ class OngoingRequestsPropertyTest {
     @ValueSource(longs = {101, 102, 103, 104, 105, 106, 107, 108})
     void everyRequestEndsOnceAndTheCountsAgreeAtEveryStep(long seed) {
         RandomGenerator chance = new SplittableRandom(seed);
+        arrive(chance);
         for (int step = 0; step < STEPS; step++) {
-            now += chance.nextInt(4);
+            now += chance.nextInt(4) * TICK;
+            table = new RunningReplicas(
+                    1,
+                    Availability.DEPLOYED,
+                    "",
+                    new RoutingLimits(
+                            MAX_ONGOING,
+                            MAX_QUEUED,
+                            Optional.empty(),
+                            new RoutingConfig(false, 0.2, OptionalInt.of(50), true)),
+                    replicas,
+                    table.line(),
+                    history,
+                    null);
+            ongoing.use(table);
             step(chance);
             checkCounts("seed " + seed + " step " + step);
         }
@@ -56,10 +100,16 @@ class OngoingRequestsPropertyTest {
         checkCounts("seed " + seed + " at the end");
         LoadSnapshot end = meter.read(now * 1_000);
         assertThat(end.ongoing()).isZero();
+        assertThat(ongoing.hasStreams()).isFalse();
         assertThat(end.arrivals()).isEqualTo(answersByRequest.size());
         assertThat(answersByRequest).allSatisfy(answers -> assertThat(answers).hasSize(1));
         assertThat(replicas)
                 .allSatisfy(replica -> assertThat(replica.reserved()).isZero());
+        runs.forEach((call, ofCall) -> {
+            if (isRetryable(answersByRequest.get((int) call).get(0))) {
+                assertThat(ofCall).as("runs of retryable call %s", call).isEmpty();
+            }
+        });
         checkThatEveryOutcomeOccurred();
     }
 
@@ -78,21 +128,34 @@ class OngoingRequestsPropertyTest {
                         ReplicaDied.class);
         assertThat(outcomes.get(Completed.class)).isGreaterThan(answersByRequest.size() / 10L);
         assertThat(refusals).isGreaterThan(STEPS / 100);
+        assertThat(events)
+                .contains(
+                        CallEvent.HEDGE,
+                        CallEvent.RETRY_REPLICA_LOST,
+                        CallEvent.RETRY_UNREACHABLE,
+                        CallEvent.RETRY_TRY_AGAIN);
     }
 
     private void step(RandomGenerator chance) {
-        switch (chance.nextInt(16)) {
+        switch (chance.nextInt(18)) {
             case 0, 1, 2, 3 -> arrive(chance);
             case 4, 5, 6, 7 -> assign(chance);
-            case 8, 9, 10, 11 -> ongoing.answered(anyId(chance), () -> anyOutcome(chance), now);
-            case 12 -> refusals += ongoing.refused(anyId(chance), now) == null ? 0 : 1;
-            case 13, 14 -> ongoing.expire(now, "");
+            case 8, 9, 10, 11 -> answer(anyId(chance), anyOutcome(chance));
+            case 12 -> refuse(anyId(chance));
+            case 13, 14 ->
+                ongoing.expire(now, "").stream()
+                        .filter(PendingRequest::isRunning)
+                        .forEach(slow -> hedge(slow, chance));
+            case 15 -> {
+                replicas.get(chance.nextInt(replicas.size())).setReachable(chance.nextInt(4) > 0);
+                ongoing.retryUnreachable(now);
+            }
             default -> rare(chance);
         }
     }
 
     private void rare(RandomGenerator chance) {
-        switch (chance.nextInt(8)) {
+        switch (chance.nextInt(9)) {
             case 0, 1, 2 -> {
                 ReplicaLoad dead = replicas.remove(chance.nextInt(replicas.size()));
                 ongoing.replicaEnded(dead.replica(), now);
@@ -102,6 +165,7 @@ class OngoingRequestsPropertyTest {
             case 3 -> ongoing.unsendable(anyId(chance), new HandlerFailed(Loads.ECHO, "T", "m"), now);
             case 4 -> ongoing.failWaiting(new NotRunning(Loads.ECHO, "unhealthy"), now);
             case 5 -> ongoing.cancel(requests.get(Math.max(0, requests.size() - 1 - chance.nextInt(12))), now);
+            case 6 -> ongoing.answeredWithStreams(anyId(chance), () -> new Completed("stream"), now);
             default -> ongoing.unknown(anyId(chance), now);
         }
     }
@@ -109,7 +173,14 @@ class OngoingRequestsPropertyTest {
     private void arrive(RandomGenerator chance) {
         List<RequestOutcome> answers = new ArrayList<>();
         answersByRequest.add(answers);
-        PendingRequest request = new PendingRequest("r", answers::add, now, 1 + chance.nextInt(100));
+        PendingRequest request = new PendingRequest(
+                requests.size(),
+                CallContext.NONE,
+                CallChain.NONE.withPriority(chance.nextInt(-1, 2)),
+                chance.nextBoolean(),
+                answers::add,
+                now,
+                (1 + chance.nextInt(100)) * TICK);
         requests.add(request);
         if (!ongoing.queue(request, MAX_QUEUED, now)) {
             ongoing.reject(request, new Rejected(Loads.ECHO, MAX_QUEUED), now);
@@ -117,10 +188,55 @@ class OngoingRequestsPropertyTest {
     }
 
     private void assign(RandomGenerator chance) {
-        ReplicaLoad replica = replicas.get(chance.nextInt(replicas.size()));
-        if (ongoing.hasWaiting() && replica.tryReserve(MAX_ONGOING)) {
-            ids.add(ongoing.assignNext(replica, 5, now).id());
+        PendingRequest next = ongoing.next(now);
+        if (next != null) {
+            PowerOfTwoChoices.choose(table, next, now, chance)
+                    .ifPresentOrElse(
+                            replica -> {
+                                ongoing.assignWaiting(next, replica, 5 * TICK, now);
+                                sent(next, chance);
+                            },
+                            () -> ongoing.postpone(next, now));
         }
+    }
+
+    private void hedge(PendingRequest slow, RandomGenerator chance) {
+        PowerOfTwoChoices.choose(table, slow, now, chance).ifPresent(replica -> {
+            PendingRequest hedge = ongoing.hedge(slow, replica, now);
+            if (hedge == null) {
+                replica.release();
+            } else {
+                sent(hedge, chance);
+            }
+        });
+    }
+
+    /** Some messages wait for their connection, and can be taken back. */
+    private void sent(PendingRequest attempt, RandomGenerator chance) {
+        long id = attempt.id();
+        ids.add(id);
+        Set<Long> ofCall = runs.computeIfAbsent(attempt.content(), call -> new HashSet<>());
+        ofCall.add(id);
+        assertThat(ofCall).hasSizeLessThanOrEqualTo(attempt.isIdempotent() ? 3 : 1);
+        boolean waits = chance.nextInt(10) == 0;
+        attempt.waitsToBeSent(() -> waits && ofCall.remove(id));
+    }
+
+    private void answer(long id, RequestOutcome outcome) {
+        if (ongoing.answered(id, () -> outcome, now) && isRetryable(outcome)) {
+            runs.values().forEach(ofCall -> ofCall.remove(id));
+        }
+    }
+
+    private void refuse(long id) {
+        if (ongoing.refused(id, now) != null) {
+            refusals++;
+            runs.values().forEach(ofCall -> ofCall.remove(id));
+        }
+    }
+
+    private static boolean isRetryable(RequestOutcome outcome) {
+        return outcome instanceof RequestOutcome.Failure failure && !failure.begun();
     }
 
     /** Mostly the id of a recent request, sometimes of one that ended long ago. */
@@ -133,7 +249,9 @@ class OngoingRequestsPropertyTest {
     }
 
     private static RequestOutcome anyOutcome(RandomGenerator chance) {
-        return chance.nextInt(4) == 0 ? new HandlerFailed(Loads.ECHO, "T", "m") : new Completed("done");
+        return chance.nextInt(4) == 0
+                ? new HandlerFailed(Loads.ECHO, chance.nextBoolean() ? "T" : HandlerFailed.TRY_AGAIN, "m")
+                : new Completed("done");
     }
 
     private void checkCounts(String when) {
@@ -141,10 +259,10 @@ class OngoingRequestsPropertyTest {
         int reserved = replicas.stream().mapToInt(ReplicaLoad::reserved).sum();
         assertThat(load.running()).as("running, %s", when).isEqualTo(reserved);
         assertThat(load.queued()).as("queued, %s", when).isNotNegative();
-        assertThat(load.queued() > 0).as("waiting, %s", when).isEqualTo(ongoing.hasWaiting());
-        assertThat(load.arrivals())
-                .as("arrivals, %s", when)
-                .isEqualTo(load.completions() + load.failures() + load.rejections() + load.ongoing());
+        assertThat(load.queued()).as("waiting, %s", when).isGreaterThanOrEqualTo(ongoing.hasWaiting() ? 1 : 0);
+        assertThat(load.arrivals() - load.completions() - load.failures() - load.rejections())
+                .as("calls that have not ended, %s", when)
+                .isBetween((long) ongoing.unanswered(), (long) load.ongoing());
         long unanswered = answersByRequest.stream().filter(List::isEmpty).count();
         assertThat(ongoing.unanswered()).as("unanswered, %s", when).isEqualTo((int) unanswered);
         assertThat(ongoing.nextDue().isPresent()).as("due, %s", when).isEqualTo(load.ongoing() > 0);

@@ -1,7 +1,6 @@
 package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
@@ -72,14 +71,14 @@ class OngoingRequestsTest {
         ongoing.queue(request(0), -1, 0);
         ongoing.queue(request(0), -1, 0);
         replica.tryReserve(9);
-        PendingRequest first = ongoing.assignNext(replica, NO_SLO, 1);
+        PendingRequest first = Loads.assignNext(ongoing, replica, NO_SLO, 1);
         long firstId = first.id();
 
         assertThat(ongoing.refused(firstId, 2)).isSameAs(replica);
         assertThat(replica.reserved()).isZero();
         assertThat(load()).isEqualTo(counts(2, 0, 2, 0, 0, 0, 0));
         replica.tryReserve(9);
-        assertThat(ongoing.assignNext(replica, NO_SLO, 3)).isSameAs(first);
+        assertThat(Loads.assignNext(ongoing, replica, NO_SLO, 3)).isSameAs(first);
         assertThat(first.id()).isNotEqualTo(firstId);
         assertThat(ongoing.answered(firstId, () -> new Completed("late"), 4)).isFalse();
     }
@@ -146,7 +145,7 @@ class OngoingRequestsTest {
         assigned(TIMEOUT);
         other.tryReserve(9);
         ongoing.queue(request(TIMEOUT), -1, TIMEOUT);
-        ongoing.assignNext(other, NO_SLO, TIMEOUT);
+        Loads.assignNext(ongoing, other, NO_SLO, TIMEOUT);
 
         assertThat(ongoing.replicaEnded(replica.replica(), TIMEOUT + 1)).isEqualTo(2);
         assertThat(answers.subList(1, answers.size())).containsExactly(new ReplicaDied(replica.replica()));
@@ -172,11 +171,11 @@ class OngoingRequestsTest {
     void aWaitOverTheSloCountsAsLateOnce() {
         ongoing.queue(request(0), -1, 0);
         replica.tryReserve(9);
-        PendingRequest request = ongoing.assignNext(replica, 10, 11);
+        PendingRequest request = Loads.assignNext(ongoing, replica, 10, 11);
         assertThat(load().lateWaits()).isEqualTo(1);
         ongoing.refused(request.id(), 12);
         replica.tryReserve(9);
-        ongoing.assignNext(replica, 10, 13);
+        Loads.assignNext(ongoing, replica, 10, 13);
         assertThat(load().lateWaits()).isEqualTo(1);
     }
 
@@ -184,7 +183,7 @@ class OngoingRequestsTest {
     void aWaitOfExactlyTheSloIsNotLate() {
         ongoing.queue(request(0), -1, 0);
         replica.tryReserve(9);
-        ongoing.assignNext(replica, 10, 10);
+        Loads.assignNext(ongoing, replica, 10, 10);
         assertThat(load().lateWaits()).isZero();
     }
 
@@ -201,10 +200,10 @@ class OngoingRequestsTest {
         told.queue(request(0), -1, 0);
         told.queue(request(0), -1, 0);
         replica.tryReserve(9);
-        PendingRequest refused = told.assignNext(replica, NO_SLO, 3);
+        PendingRequest refused = Loads.assignNext(told, replica, NO_SLO, 3);
         told.refused(refused.id(), 4);
         replica.tryReserve(9);
-        PendingRequest begun = told.assignNext(replica, NO_SLO, 7);
+        PendingRequest begun = Loads.assignNext(told, replica, NO_SLO, 7);
         told.expire(TIMEOUT, "");
         told.answered(begun.id(), () -> new Completed("too late"), TIMEOUT + 1);
 
@@ -221,7 +220,7 @@ class OngoingRequestsTest {
 
     @Test
     void assigningFailsIfNoRequestWaits() {
-        assertThatThrownBy(() -> ongoing.assignNext(replica, NO_SLO, 0)).isInstanceOf(IllegalStateException.class);
+        assertThat(ongoing.next(0)).isNull();
     }
 
     private PendingRequest request(long now) {

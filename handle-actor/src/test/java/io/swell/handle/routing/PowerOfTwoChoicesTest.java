@@ -19,7 +19,7 @@ class PowerOfTwoChoicesTest {
 
     @Test
     void choosesNoReplicaIfNoneRuns() {
-        assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, List.of()), NOW, random))
+        assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, List.of()), Loads.request(), NOW, random))
                 .isEmpty();
     }
 
@@ -32,9 +32,11 @@ class PowerOfTwoChoicesTest {
         free.release();
         RunningReplicas table = Loads.table(MAX, replicas);
 
-        assertThat(PowerOfTwoChoices.choose(table, NOW, random)).containsSame(free);
+        assertThat(PowerOfTwoChoices.choose(table, Loads.request(), NOW, random))
+                .containsSame(free);
         assertThat(free.reserved()).as("the slot is taken").isEqualTo(MAX);
-        assertThat(PowerOfTwoChoices.choose(table, NOW, random)).isEmpty();
+        assertThat(PowerOfTwoChoices.choose(table, Loads.request(), NOW, random))
+                .isEmpty();
     }
 
     @Test
@@ -42,7 +44,7 @@ class PowerOfTwoChoicesTest {
         List<ReplicaLoad> two = Loads.replicas(2);
         Loads.fill(two.get(0), 2);
         for (int i = 0; i < 2; i++) {
-            assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, two), NOW, random))
+            assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, two), Loads.request(), NOW, random))
                     .containsSame(two.get(1));
         }
     }
@@ -52,7 +54,7 @@ class PowerOfTwoChoicesTest {
         List<ReplicaLoad> replicas = Loads.replicas(10);
         RunningReplicas table = Loads.table(1_000, replicas);
         for (int i = 0; i < 1_000; i++) {
-            PowerOfTwoChoices.choose(table, NOW, random);
+            PowerOfTwoChoices.choose(table, Loads.request(), NOW, random);
         }
         assertThat(replicas)
                 .allSatisfy(replica -> assertThat(replica.reserved()).isBetween(90, 110));
@@ -64,7 +66,7 @@ class PowerOfTwoChoicesTest {
         Loads.fill(replicas.get(1), 1_000);
         RunningReplicas table = Loads.table(1_000, replicas);
         for (int i = 0; i < 900; i++) {
-            PowerOfTwoChoices.choose(table, NOW, random);
+            PowerOfTwoChoices.choose(table, Loads.request(), NOW, random);
         }
         assertThat(List.of(replicas.get(0), replicas.get(2), replicas.get(3)))
                 .allSatisfy(replica -> assertThat(replica.reserved()).isBetween(280, 320));
@@ -81,7 +83,8 @@ class PowerOfTwoChoicesTest {
             List<ReplicaLoad> withRoom =
                     replicas.stream().filter(r -> r.hasRoom(MAX, NOW)).toList();
 
-            Optional<ReplicaLoad> chosen = PowerOfTwoChoices.choose(Loads.table(MAX, replicas), NOW, chance);
+            Optional<ReplicaLoad> chosen =
+                    PowerOfTwoChoices.choose(Loads.table(MAX, replicas), Loads.request(), NOW, chance);
 
             assertThat(chosen.isPresent()).as("round %d", round).isEqualTo(!withRoom.isEmpty());
             chosen.ifPresent(replica -> assertThat(withRoom).contains(replica));

@@ -25,8 +25,8 @@ class RequestQueueTest {
         queue.offer(oldest, RequestQueue.UNLIMITED);
         queue.offer(newest, RequestQueue.UNLIMITED);
 
-        assertThat(queue.next(50)).isSameAs(oldest);
-        assertThat(queue.next(51)).isSameAs(newest);
+        assertThat(queue.next(0, 50)).isSameAs(oldest);
+        assertThat(queue.next(0, 51)).isSameAs(newest);
     }
 
     @Test

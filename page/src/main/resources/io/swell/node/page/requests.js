@@ -1,7 +1,7 @@
-// The latest failed and the slowest requests of the last minutes, and the waits of all requests of the last hour.
+// Retries and refusals, the latest failed and the slowest requests of the last minutes, and the waits of all requests of the last hour.
 
 import { fill, h, say } from "./dom.js";
-import { clock, duration } from "./format.js";
+import { clock, count, duration } from "./format.js";
 import { ask } from "./live.js";
 
 /** @typedef {import("./types.js").NotableRequest} NotableRequest */
@@ -12,6 +12,21 @@ const PAUSE_MILLIS = 5000;
 /** Requests shown at first; a button shows the others. */
 const FEW = 3;
 
+/** @type {Record<string, string>} by kind and reason */
+const COUNTED = {
+  "retries replica_lost": "retried: replica lost",
+  "retries unreachable": "retried: node unreachable",
+  "retries try_again": "retried: handler threw TryAgain",
+  "hedges slow": "hedged: no answer in the usual time",
+  "refusals queue_full": "refused: queue full",
+  "refusals memory": "refused: caller's memory full",
+  "refusals priority": "refused: displaced by a higher priority",
+  "refusals deadline": "refused: too little time left",
+  "refusals retry_budget": "not retried: budget used up",
+  "outliers failing": "× a failing replica avoided",
+  "outliers slow": "× a slow replica avoided",
+};
+
 /**
  * @param {string} name of the deployment
  * @param {(waits: import("./types.js").Waits[]) => void} heard receives the waits of requests, oldest first
@@ -19,7 +34,9 @@ const FEW = 3;
 export function requests(name, heard) {
   const failed = list("Requests that failed lately");
   const slowest = list("Slowest requests of the last 5 min");
-  const element = h("section", { class: "card requests", hidden: true, "aria-label": "Failed and slowest requests" }, failed.element, slowest.element);
+  const counts = h("ol");
+  const counted = h("div", { hidden: true }, h("h2", {}, "Retries and refusals of the last 5 min"), counts);
+  const element = h("section", { class: "card requests", hidden: true, "aria-label": "Failed and slowest requests" }, counted, failed.element, slowest.element);
 
   async function look() {
     if (document.hidden) {
@@ -27,10 +44,12 @@ export function requests(name, heard) {
     }
     try {
       const found = await ask(`/deployments/${name}/requests`);
+      fill(counts, ...found.counts.map(countRow));
+      counted.hidden = found.counts.length === 0;
       failed.show(found.failed);
       slowest.show(found.slowest);
       heard(found.waits);
-      element.hidden = found.failed.length + found.slowest.length === 0;
+      element.hidden = found.counts.length + found.failed.length + found.slowest.length === 0;
     } catch {
       // The next request follows soon, and the page shows that the connection is lost.
     }
@@ -39,6 +58,12 @@ export function requests(name, heard) {
   const timer = setInterval(look, PAUSE_MILLIS);
   void look();
   return { element, end: () => clearInterval(timer) };
+}
+
+/** @param {{kind: string, reason: string, count: number}} counted */
+function countRow(counted) {
+  const name = `${counted.kind} ${counted.reason}`;
+  return h("li", {}, h("p", {}, h("strong", {}, count(counted.count)), ` ${COUNTED[name] ?? name}`));
 }
 
 /** @param {string} title */

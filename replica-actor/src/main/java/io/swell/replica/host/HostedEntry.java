@@ -13,6 +13,9 @@ import java.util.OptionalInt;
 /** The state of one replica at its host. Changes that are not legal in its phase are ignored. */
 public final class HostedEntry {
 
+    /** In characters, so that reports stay small. */
+    private static final int LONGEST_CYCLE = 200;
+
     /** Longest cause: one report contains the causes of all failed replicas. */
     public static final int LONGEST_DETAIL = 500;
 
@@ -23,6 +26,7 @@ public final class HostedEntry {
     private ReplicaPhase phase = ReplicaPhase.STARTING;
     private String detail = "";
     private long blockedMillis;
+    private String cycle = "";
     private boolean stopping;
     private boolean living = true;
 
@@ -117,6 +121,11 @@ public final class HostedEntry {
         blockedMillis = perCall.toMillis();
     }
 
+    /** Calls of this cycle have needed its spare slots. */
+    void inCycle(String deployments) {
+        cycle = ShortText.of(deployments, LONGEST_CYCLE);
+    }
+
     void ended() {
         living = false;
     }
@@ -133,6 +142,7 @@ public final class HostedEntry {
     }
 
     HostedReplica toReport() {
-        return new HostedReplica(replica, version, phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis);
+        return new HostedReplica(
+                replica, version, phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle);
     }
 }

@@ -144,6 +144,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Drained.class, this::onDrained)
                 .onMessage(ReplicaNews.NeedsReplacing.class, this::onNeedsReplacing)
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
+                .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Overdue.class, this::onOverdue)
@@ -319,6 +320,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             log.handlerBlocks(deployment, news.handler(), news.perCall());
         }
         inventory.find(news.replica()).ifPresent(entry -> entry.blocked(news.perCall()));
+        return reportChange(news.replica());
+    }
+
+    private Behavior<HostCommand> onInCycle(ReplicaNews.InCycle news) {
+        inventory.find(news.replica()).ifPresent(entry -> entry.inCycle(news.cycle()));
         return reportChange(news.replica());
     }
 

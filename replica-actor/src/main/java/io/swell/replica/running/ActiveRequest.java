@@ -1,18 +1,24 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestContext;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A request that user code has not answered yet. */
-final class ActiveRequest implements RequestContext {
+/** A request that user code has not answered yet, or whose response still streams. */
+final class ActiveRequest extends ParentRequest implements RequestContext {
 
     /** Longest remaining time, so that sums do not overflow. */
     private static final Duration LONGEST = Duration.ofDays(10_000);
@@ -22,6 +28,7 @@ final class ActiveRequest implements RequestContext {
     private final Execute execute;
     private final ReplicaId replica;
     private final Tracing.Step step;
+    private final CallGraph graph;
     private final ReplicaLog log;
     private final LongSupplier nanoTime;
     private final long begunNanos;
@@ -29,10 +36,16 @@ final class ActiveRequest implements RequestContext {
     private volatile long givenUpNanos;
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
 
-    ActiveRequest(Execute execute, ReplicaId replica, ReplicaLog log, LongSupplier nanoTime) {
+    private volatile boolean answered;
+
+    /** Cancels each call of the handler that has not ended; null until the first. */
+    private @Nullable Set<Runnable> calls;
+
+    ActiveRequest(Execute execute, ReplicaId replica, CallGraph graph, ReplicaLog log, LongSupplier nanoTime) {
         this.execute = execute;
         this.replica = replica;
         this.step = TRACING.run(replica, execute.context());
+        this.graph = graph;
         this.log = log;
         this.nanoTime = nanoTime;
         this.begunNanos = nanoTime.getAsLong();
@@ -67,6 +80,44 @@ final class ActiveRequest implements RequestContext {
         }
     }
 
+    void answered() {
+        answered = true;
+    }
+
+    @Override
+    protected boolean isAnswered() {
+        return answered;
+    }
+
+    /** Runs user code for this request. */
+    <T extends @Nullable Object> T run(Callable<T> work) throws Exception {
+        return asParentOf(() -> step.within(work));
+    }
+
+    @Override
+    public CallChain chainTo(DeploymentId called) {
+        return graph.add(execute.chain().through(replica.deployment().name()), called.name(), nanoTime.getAsLong());
+    }
+
+    @Override
+    public void adopt(CompletionStage<?> call, Runnable cancel) {
+        Set<Runnable> open = calls();
+        open.add(cancel);
+        call.whenComplete((response, failure) -> open.remove(cancel));
+        if (isAbandoned()) {
+            cancel.run();
+        }
+    }
+
+    private synchronized Set<Runnable> calls() {
+        if (calls == null) {
+            Set<Runnable> open = ConcurrentHashMap.newKeySet();
+            onAbandoned(() -> open.forEach(Runnable::run));
+            calls = open;
+        }
+        return calls;
+    }
+
     @Override
     public ReplicaId replica() {
         return replica;
@@ -85,7 +136,7 @@ final class ActiveRequest implements RequestContext {
     @Override
     public <T extends @Nullable Object> T within(Supplier<T> work) {
         try {
-            return step.within(work::get);
+            return run(work::get);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
+import io.swell.replica.TryAgain;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
@@ -71,8 +72,9 @@ public final class Answers {
      * Sends the response or failure of user code.
      *
      * @param inLine whether the handle's process must not send requests until it is offered a slot
+     * @param streaming whether the request keeps its slot for the streams in its response
      */
-    boolean answer(Execute execute, Outcome outcome, boolean inLine) {
+    boolean answer(Execute execute, Outcome outcome, boolean inLine, boolean streaming) {
         Object response = outcome.value();
         Throwable failure = outcome.failure();
         try {
@@ -84,14 +86,15 @@ public final class Answers {
                         new NullPointerException("the handler answered null; one without a result answers akka.Done"),
                         inLine);
             } else {
-                return complete(execute, response, inLine);
+                return complete(execute, response, inLine, streaming);
             }
         } catch (Throwable e) { // from the response's serializer
             return undeliverable(execute, HandlerFailed.RESPONSE_UNSENDABLE, e, inLine);
         }
     }
 
-    private boolean complete(Execute execute, Object response, boolean inLine) throws NotSerializableException {
+    private boolean complete(Execute execute, Object response, boolean inLine, boolean streaming)
+            throws NotSerializableException {
         Payload payload = Payload.of(response);
         if (execute.replyTo().path().address().hasLocalScope()) {
             format.prove(response);
@@ -102,7 +105,8 @@ public final class Answers {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), inLine);
             }
         }
-        return channel.answer(new RequestCompleted(execute.requestId(), payload, inLine), execute.replyTo(), whenSent);
+        return channel.answer(
+                new RequestCompleted(execute.requestId(), payload, inLine, streaming), execute.replyTo(), whenSent);
     }
 
     /** Fails a request though its handler has not. */
@@ -119,6 +123,9 @@ public final class Answers {
     }
 
     private boolean fail(Execute execute, Throwable failure, boolean inLine) {
+        if (failure instanceof TryAgain) {
+            return fail(execute, HandlerFailed.TRY_AGAIN, Failures.message(failure), inLine);
+        }
         if (failure instanceof Unreadable) {
             return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, inLine);
         }
@@ -144,6 +151,11 @@ public final class Answers {
     /** The handle repeats its question until it gets an answer. */
     void doesNotHave(Abandon order) {
         channel.sendIfRoom(new RequestUnknown(order.requestId()), order.replyTo());
+    }
+
+    /** If this is lost, the handle asks. */
+    void streamsEnded(Execute execute) {
+        channel.sendIfRoom(new RequestUnknown(execute.requestId()), execute.replyTo());
     }
 
     /** Whether answers that wait take so much memory that no more requests should begin. */

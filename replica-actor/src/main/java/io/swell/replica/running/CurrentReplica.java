@@ -25,7 +25,7 @@ public final class CurrentReplica {
         try {
             return userCode.call();
         } finally {
-            CURRENT.remove();
+            CURRENT.set(null); // remove() would allocate a new entry for each request
         }
     }
 }

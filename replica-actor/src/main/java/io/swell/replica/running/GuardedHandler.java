@@ -48,8 +48,7 @@ final class GuardedHandler {
     }
 
     CompletableFuture<Outcome> handle(Callable<Object> request, ActiveRequest context) {
-        CompletableFuture<Outcome> outcome =
-                guard("handle", () -> context.step().within(() -> answer(request.call(), context)));
+        CompletableFuture<Outcome> outcome = guard("handle", () -> context.run(() -> answer(request.call(), context)));
         context.step().endsWith(outcome, GuardedHandler::problem);
         return outcome;
     }

@@ -22,7 +22,11 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallChain;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +59,8 @@ public final class ReplicaActor {
 
     private record RequestEnded(ActiveRequest request, Outcome outcome) implements ReplicaCommand.Local {}
 
+    private record StreamEnded(ActorRef<Void> actor) implements ReplicaCommand.Local {}
+
     /** An answer that had to wait was sent. */
     private enum AnswerSent implements ReplicaCommand.Local {
         INSTANCE
@@ -86,11 +92,14 @@ public final class ReplicaActor {
     private final RunningRequests requests;
     private final BlockingCalls blockingCalls;
     private final SlotLine line = new SlotLine();
+    private final CallGraph graph;
     private final Answers answers;
     private final FailedStarts failedStarts;
     private final ReplicaLog log;
     /** Its end is not logged either: starts may fail for days. */
     private boolean hasFailedToStart;
+
+    private boolean hasReportedCycle;
 
     /** Props for its mailbox, in which messages about abandoned requests come first. */
     public static Props props(String dispatcher) {
@@ -173,6 +182,7 @@ public final class ReplicaActor {
                 perCall -> host.tell(new ReplicaNews.Blocked(replica, handler.className(), perCall)));
         this.answers =
                 new Answers(replica, context.getSystem(), log, System::nanoTime, () -> self.tell(AnswerSent.INSTANCE));
+        this.graph = CallGraph.of(context.getSystem());
         this.failedStarts = failedStarts;
         this.log = log;
     }
@@ -202,6 +212,7 @@ public final class ReplicaActor {
         return phase(false)
                 .onMessage(Execute.class, this::onExecute)
                 .onMessage(RequestEnded.class, this::onRequestEnded)
+                .onMessage(StreamEnded.class, this::onStreamEnded)
                 .onMessage(AnswerSent.class, sent -> onAnswerSent())
                 .onMessage(DeclineSlot.class, this::onDeclineSlot)
                 .onMessageEquals(TimeIsOver.FOR_HELD_SLOTS, this::offerSlots)
@@ -215,6 +226,7 @@ public final class ReplicaActor {
         return phase(startPending)
                 .onMessage(Execute.class, execute -> refuse(execute, true))
                 .onMessage(RequestEnded.class, this::onRequestEndedWhileDraining)
+                .onMessage(StreamEnded.class, this::onStreamEndedWhileDraining)
                 .onMessage(AnswerSent.class, sent -> onAnswerSentWhileDraining())
                 .onMessage(
                         StartEnded.class,
@@ -291,8 +303,11 @@ public final class ReplicaActor {
             return Behaviors.same(); // its handle was told that it does not begin
         }
         long nowNanos = System.nanoTime();
+        CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (requests.hasUnsentAnswers() && answers.areTooMany()) {
             answers.refuse(execute, false, false);
+        } else if (chain.spareSlots() > 0) {
+            onRequestOfCycle(execute, chain);
         } else if (line.admits(execute, requests.freeSlots(), nowNanos)) {
             nowNanos = begin(execute);
         } else {
@@ -301,9 +316,23 @@ public final class ReplicaActor {
         return offerSlots(nowNanos);
     }
 
+    /** It does not wait in the line, since the requests that have the slots may wait for it. */
+    private void onRequestOfCycle(Execute execute, CallChain chain) {
+        if (requests.freeSlots() <= 0 && !hasReportedCycle) {
+            hasReportedCycle = true;
+            host.tell(new ReplicaNews.InCycle(replica, chain.cycle()));
+        }
+        line.decline(execute.replyTo());
+        if (requests.freeSlots() > -chain.spareSlots()) {
+            begin(execute);
+        } else {
+            answers.refuse(execute, false, false);
+        }
+    }
+
     /** Returns the time when the handler returned. */
     private long begin(Execute execute) {
-        ActiveRequest request = new ActiveRequest(execute, replica, log, System::nanoTime);
+        ActiveRequest request = new ActiveRequest(execute, replica, graph, log, System::nanoTime);
         requests.begin(request);
         blockingCalls.begins(request.begunNanos());
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
@@ -360,17 +389,47 @@ public final class ReplicaActor {
     }
 
     private void end(ActiveRequest request, Outcome outcome) {
-        if (requests.end(request)) {
+        boolean streaming = keepsSlotForStreams(request, outcome);
+        if (streaming || requests.end(request)) {
             fitness.requestEnded(outcome.failure());
-            line.ended(request.execute(), request.begunNanos());
-            answer(request, outcome, line.stands(request.execute()));
+            if (!streaming) {
+                line.ended(request.execute(), request.begunNanos());
+            }
+            answer(request, outcome, line.stands(request.execute()), streaming);
         }
     }
 
-    private void answer(ActiveRequest request, Outcome outcome, boolean inLine) {
-        if (!answers.answer(request.execute(), outcome, inLine)) {
+    /** The streams in a response that no caller waits for are never read. */
+    private boolean keepsSlotForStreams(ActiveRequest request, Outcome outcome) {
+        Set<ActorRef<Void>> streams = ResponseStreams.of(outcome.value(), context.getSystem());
+        if (streams.isEmpty() || request.isAbandoned() || !requests.stream(request, streams)) {
+            return false;
+        }
+        streams.forEach(actor -> context.watchWith(actor, new StreamEnded(actor)));
+        return true;
+    }
+
+    private void answer(ActiveRequest request, Outcome outcome, boolean inLine, boolean streaming) {
+        request.answered();
+        if (!answers.answer(request.execute(), outcome, inLine, streaming)) {
             requests.answerWaits();
         }
+    }
+
+    private Behavior<ReplicaCommand> onStreamEnded(StreamEnded ended) {
+        endStream(ended);
+        return offerSlots();
+    }
+
+    private Behavior<ReplicaCommand> onStreamEndedWhileDraining(StreamEnded ended) {
+        return endStream(ended) ? reportIfDrained() : Behaviors.same();
+    }
+
+    /** Returns whether a slot became free. */
+    private boolean endStream(StreamEnded stream) {
+        List<ActiveRequest> ended = requests.streamEnded(stream.actor());
+        ended.forEach(request -> answers.streamsEnded(request.execute()));
+        return !ended.isEmpty();
     }
 
     private Behavior<ReplicaCommand> onAnswerSent() {
@@ -384,9 +443,10 @@ public final class ReplicaActor {
     }
 
     private Behavior<ReplicaCommand> onRequestEndedWhileDraining(RequestEnded ended) {
-        boolean wasRunning = requests.end(ended.request());
+        boolean streaming = keepsSlotForStreams(ended.request(), ended.outcome());
+        boolean wasRunning = streaming || requests.end(ended.request());
         if (wasRunning) {
-            answer(ended.request(), ended.outcome(), false);
+            answer(ended.request(), ended.outcome(), false, streaming);
         }
         return wasRunning ? reportIfDrained() : Behaviors.same();
     }
@@ -408,7 +468,7 @@ public final class ReplicaActor {
     }
 
     private Behavior<ReplicaCommand> reportIfDrained() {
-        if (abandoned.areTheOnlyRequests()) {
+        if (!requests.hasStreams() && abandoned.areTheOnlyRequests()) {
             failAll("was replaced while it had the request, whose caller had given up");
         }
         if (requests.isEmpty()) {
@@ -483,7 +543,7 @@ public final class ReplicaActor {
     private void failAll(String why) {
         for (ActiveRequest request : requests.endAll()) {
             log.requestGivenUp(request.requestId(), why);
-            answers.fail(request.execute(), "ReplicaStopped", "replica " + replica + " " + why, false);
+            answers.fail(request.execute(), HandlerFailed.REPLICA_STOPPED, "replica " + replica + " " + why, false);
             request.abandon(); // runs callbacks, so that user code can stop its work
         }
     }

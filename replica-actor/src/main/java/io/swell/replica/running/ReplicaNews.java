@@ -34,6 +34,13 @@ public sealed interface ReplicaNews extends HostCommand.Local {
     record Blocked(ReplicaId replica, String handler, Duration perCall) implements ReplicaNews {}
 
     /**
+     * Was full when a request of a cycle of calls arrived. Sent once.
+     *
+     * @param cycle as in {@code orders → stock → orders}
+     */
+    record InCycle(ReplicaId replica, String cycle) implements ReplicaNews {}
+
+    /**
      * Has recorded its first metric. Sent from the recording thread, so perhaps after the replica has ended.
      *
      * @param metrics with all later values

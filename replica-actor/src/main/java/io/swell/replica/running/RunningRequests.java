@@ -4,6 +4,9 @@ import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +31,9 @@ final class RunningRequests {
 
     private final Set<Key> givenUp = new LinkedHashSet<>();
     private final AbandonedRequests abandoned;
+
+    /** Answered requests that keep their slots, with the actors of their streams that have not ended. */
+    private final Map<ActiveRequest, Set<ActorRef<Void>>> streams = new HashMap<>();
     /** Answers that wait for room on a connection. Each keeps its request's slot, so that they do not pile up. */
     private int unsentAnswers;
 
@@ -84,6 +90,33 @@ final class RunningRequests {
         return wasRunning;
     }
 
+    /** Keeps the slot of an answered request until these actors have ended. False if it no longer runs. */
+    boolean stream(ActiveRequest request, Set<ActorRef<Void>> actors) {
+        if (!contains(request.execute())) {
+            return false;
+        }
+        abandoned.ended(request); // a stream may last longer than the caller's timeout
+        streams.put(request, new HashSet<>(actors));
+        return true;
+    }
+
+    /** Ends and returns the requests whose last stream this was. */
+    List<ActiveRequest> streamEnded(ActorRef<Void> actor) {
+        List<ActiveRequest> ended = new ArrayList<>();
+        streams.forEach((request, actors) -> {
+            if (actors.remove(actor) && actors.isEmpty()) {
+                ended.add(request);
+            }
+        });
+        ended.forEach(streams::remove);
+        ended.forEach(this::end);
+        return ended;
+    }
+
+    boolean hasStreams() {
+        return !streams.isEmpty();
+    }
+
     /** Tells user code that the caller has given up. False if no such request runs; then it never begins. */
     boolean abandon(Abandon order) {
         Key key = new Key(order.replyTo(), order.requestId());
@@ -95,8 +128,10 @@ final class RunningRequests {
             }
             return false;
         }
-        request.abandon();
-        abandoned.abandoned(request);
+        if (!request.isAnswered()) {
+            request.abandon();
+            abandoned.abandoned(request);
+        }
         return true;
     }
 
@@ -104,6 +139,7 @@ final class RunningRequests {
     List<ActiveRequest> endAll() {
         List<ActiveRequest> ended = List.copyOf(requests.values());
         requests.clear();
+        streams.clear();
         unsentAnswers = 0;
         abandoned.endedAll();
         measure();

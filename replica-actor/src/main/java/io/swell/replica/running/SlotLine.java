@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The queue of processes that wait for a slot of a full replica. A free slot is offered to the process whose request
  * has waited longest, and reserved until that request arrives. Otherwise the process that has just received an answer
  * would always take the slot again. So requests are served in about the order of their arrival, across processes.
+ * A request of a higher {@linkplain io.swell.shared.trace.CallChain#rank rank} comes before all of a lower one.
  *
  * <p>A queued process sends no requests until it is offered a slot. With requests of a single process the queue is
  * empty and costs nothing.
@@ -34,7 +35,7 @@ final class SlotLine {
     /** An offer for a handle: a slot is reserved for its process. */
     record Offer(ActorRef<HandleCommand> handle, boolean othersWait) {}
 
-    private record Place(ActorRef<HandleCommand> handle, long sinceNanos) {}
+    private record Place(ActorRef<HandleCommand> handle, int rank, long sinceNanos) {}
 
     private record Held(Address process, boolean othersWait, long untilNanos) {}
 
@@ -56,18 +57,23 @@ final class SlotLine {
         Address process = process(execute.replyTo());
         long since = nowNanos - execute.waitedMicros() * 1_000;
         Held offer = take(process);
-        boolean admitted = freeSlots > 0 && (offer == null ? freeSlots > held.size() : !overtakes(since));
+        boolean admitted = freeSlots > 0
+                && (offer == null
+                        ? freeSlots > held.size()
+                        : !overtakes(execute.chain().rank(), since));
         if (!admitted) {
-            join(process, execute.replyTo(), since);
+            join(process, execute, since);
         } else if (offer != null && offer.othersWait() && execute.nextWaitedMicros() > 0) {
-            join(process, execute.replyTo(), nowNanos - execute.nextWaitedMicros() * 1_000);
+            join(process, execute, nowNanos - execute.nextWaitedMicros() * 1_000);
         }
         return admitted;
     }
 
     /** Uses the reserved slot. This request may be another one than that for which the slot was offered. */
-    private boolean overtakes(long sinceNanos) {
-        return line.values().stream().anyMatch(place -> sinceNanos - place.sinceNanos() > HOLD.toNanos());
+    private boolean overtakes(int rank, long sinceNanos) {
+        return line.values().stream()
+                .anyMatch(place -> place.rank() > rank
+                        || (place.rank() == rank && sinceNanos - place.sinceNanos() > HOLD.toNanos()));
     }
 
     /** A request has ended. If its process has another one and other processes wait too, it is queued. */
@@ -80,7 +86,7 @@ final class SlotLine {
         if (isAlone) {
             line.clear();
         } else if (execute.nextWaitedMicros() > 0) {
-            join(process, execute.replyTo(), begunNanos - execute.nextWaitedMicros() * 1_000);
+            join(process, execute, begunNanos - execute.nextWaitedMicros() * 1_000);
         }
     }
 
@@ -103,7 +109,9 @@ final class SlotLine {
         List<Offer> offers = new ArrayList<>();
         while (!line.isEmpty() && freeSlots > held.size()) {
             Map.Entry<Address, Place> first = line.entrySet().stream()
-                    .min(Comparator.comparingLong(entry -> entry.getValue().sinceNanos() - nowNanos))
+                    .min(Map.Entry.comparingByValue(Comparator.comparingInt(Place::rank)
+                            .reversed()
+                            .thenComparingLong(place -> place.sinceNanos() - nowNanos)))
                     .orElseThrow();
             line.remove(first.getKey());
             held.add(new Held(first.getKey(), !line.isEmpty(), nowNanos + HOLD.toNanos()));
@@ -126,9 +134,9 @@ final class SlotLine {
         return execute.waitedMicros() > 0;
     }
 
-    private void join(Address process, ActorRef<HandleCommand> handle, long sinceNanos) {
+    private void join(Address process, Execute execute, long sinceNanos) {
         if (line.size() < MOST_PROCESSES || line.containsKey(process)) {
-            line.put(process, new Place(handle, sinceNanos));
+            line.put(process, new Place(execute.replyTo(), execute.chain().rank(), sinceNanos));
         }
     }
 

@@ -64,6 +64,7 @@ final class AbandonedRequestsTest {
         ActiveRequest request = new ActiveRequest(
                 new Execute(1, Payload.of("x"), callerWaits, handle.getRef()),
                 TestSystems.replica("a"),
+                new CallGraph(),
                 new ReplicaLog("a"),
                 () -> now);
         requests.begun(request);

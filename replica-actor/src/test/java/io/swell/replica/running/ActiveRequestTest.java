@@ -19,7 +19,7 @@ final class ActiveRequestTest {
     private ActiveRequest lasting(Duration remaining) {
         TestInbox<HandleCommand> handle = TestInbox.create();
         Execute execute = new Execute(1, Payload.of("text"), remaining, handle.getRef());
-        return new ActiveRequest(execute, TestSystems.replica("a"), new ReplicaLog("a"), nanos::get);
+        return new ActiveRequest(execute, TestSystems.replica("a"), new CallGraph(), new ReplicaLog("a"), nanos::get);
     }
 
     @Test

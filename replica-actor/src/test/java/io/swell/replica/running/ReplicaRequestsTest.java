@@ -13,6 +13,8 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -293,9 +295,8 @@ final class ReplicaRequestsTest {
                                 fixture.handle.getRef(),
                                 0,
                                 0,
-                                "a-call",
-                                "",
-                                ""));
+                                new CallContext("a-call", "", ""),
+                                CallChain.NONE));
                         fixture.expectFailure(id);
                     }
                     fixture.expectNothingMore(replica);

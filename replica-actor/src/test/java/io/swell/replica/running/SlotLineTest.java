@@ -10,6 +10,8 @@ import io.swell.replica.running.SlotLine.Offer;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,6 +55,24 @@ final class SlotLineTest {
     private static Execute request(ActorRef<HandleCommand> handle, long waitedMillis, long nextWaitedMillis) {
         return new Execute(
                 1, Payload.of("x"), Duration.ofSeconds(9), handle, 1 + waitedMillis * 1_000, nextWaitedMillis * 1_000);
+    }
+
+    @Test
+    void aHigherPriorityGetsTheSlotBeforeALongerWait() {
+        Execute low = new Execute(
+                1,
+                Payload.of("x"),
+                Duration.ofSeconds(9),
+                A,
+                5_000_000,
+                0,
+                CallContext.NONE,
+                CallChain.NONE.withPriority(-1));
+        line.admits(low, 0, 0);
+        line.admits(request(B, 1, 0), 0, 0);
+
+        assertThat(line.offers(1, 0)).containsExactly(new Offer(B, true));
+        assertThat(line.admits(request(B, 1, 0), 1, 0)).isTrue();
     }
 
     @Test

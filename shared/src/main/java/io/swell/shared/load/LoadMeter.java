@@ -87,6 +87,32 @@ public final class LoadMeter {
         end(next);
     }
 
+    /** A further attempt of a request waits. It is load, but no arrival. */
+    public void repeated(long nowNanos) {
+        int next = begin(nowNanos);
+        queued++;
+        end(next);
+    }
+
+    /** An attempt has ended, and another one decides the outcome of its request. */
+    public void superseded(long nowNanos, boolean wasRunning) {
+        int next = begin(nowNanos);
+        if (wasRunning) {
+            running--;
+        } else {
+            queued--;
+        }
+        end(next);
+    }
+
+    /** A waiting request was refused to make room for a more important one. */
+    public void displaced(long nowNanos) {
+        int next = begin(nowNanos);
+        queued--;
+        rejections++;
+        end(next);
+    }
+
     /** User code answered a running request. */
     public void completed(long nowNanos) {
         int next = begin(nowNanos);

@@ -1,8 +1,11 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.MetricName;
 import io.swell.shared.id.ProcessId;
@@ -85,6 +88,7 @@ public sealed interface ControllerCommand {
      * @param detail why it failed; empty otherwise
      * @param requestsAtRisk requests in progress that a drain may interrupt; empty if the host does not count them
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
+     * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
      */
     record HostedReplica(
             ReplicaId replica,
@@ -93,12 +97,16 @@ public sealed interface ControllerCommand {
             String detail,
             ActorRef<ReplicaCommand> ref,
             OptionalInt requestsAtRisk,
-            @JsonInclude(Include.NON_DEFAULT) long blockedMillis) {
+            @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public HostedReplica {}
 
         /** A replica whose requests were not counted. */
         public HostedReplica(
                 ReplicaId replica, String version, ReplicaPhase phase, String detail, ActorRef<ReplicaCommand> ref) {
-            this(replica, version, phase, detail, ref, OptionalInt.empty(), 0);
+            this(replica, version, phase, detail, ref, OptionalInt.empty(), 0, "");
         }
     }
 

@@ -1,7 +1,10 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,14 +19,27 @@ public sealed interface HandleCommand {
      * @param timeout empty for the configured one
      * @param ticket with which the caller can cancel the request
      * @param context goes along with the request
+     * @param idempotent whether it may run more than once, even if the deployment is not declared so
      */
     record Call(
             Object request,
             Optional<Duration> timeout,
             ActorRef<RequestOutcome> replyTo,
             Ticket ticket,
-            CallContext context)
+            CallContext context,
+            CallChain chain,
+            boolean idempotent)
             implements HandleCommand {
+
+        /** A call of normal priority that is not part of a chain. */
+        public Call(
+                Object request,
+                Optional<Duration> timeout,
+                ActorRef<RequestOutcome> replyTo,
+                Ticket ticket,
+                CallContext context) {
+            this(request, timeout, replyTo, ticket, context, CallChain.NONE, false);
+        }
 
         /** A call with the context of the thread that makes it. */
         public Call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket) {
@@ -60,8 +76,15 @@ public sealed interface HandleCommand {
      *
      * @param inLine whether the replica's next slots are reserved: this process must not send it requests until it
      *     receives a {@link SlotOffered}. Always false from older versions
+     * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
      */
-    record RequestCompleted(long requestId, Payload response, boolean inLine) implements HandleCommand, WireMessage {
+    record RequestCompleted(
+            long requestId, Payload response, boolean inLine, @JsonInclude(Include.NON_DEFAULT) boolean streaming)
+            implements HandleCommand, WireMessage {
+
+        public RequestCompleted(long requestId, Payload response, boolean inLine) {
+            this(requestId, response, inLine, false);
+        }
 
         public RequestCompleted(long requestId, Payload response) {
             this(requestId, response, false);
@@ -103,7 +126,7 @@ public sealed interface HandleCommand {
      */
     record SlotOffered(ReplicaId replica, boolean othersWait) implements HandleCommand, WireMessage {}
 
-    /** Answers {@link ReplicaCommand.Abandon} if the replica does not have the request. */
+    /** The replica does not have the request. Answers {@link ReplicaCommand.Abandon}, and follows the end of its streams. */
     record RequestUnknown(long requestId) implements HandleCommand, WireMessage {}
 
     /** Messages of the directory and of the handle itself. They never leave the JVM. */

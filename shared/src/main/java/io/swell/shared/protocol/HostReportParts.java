@@ -120,7 +120,8 @@ public final class HostReportParts {
         return BYTES_AROUND_A_REPLICA
                 + bytes(replica.replica())
                 + replica.version().length()
-                + MOST_BYTES_PER_CHARACTER * replica.detail().length()
+                + MOST_BYTES_PER_CHARACTER
+                        * (replica.detail().length() + replica.cycle().length())
                 + replica.ref().path().toStringWithoutAddress().length()
                 + MOST_HOST_NAME;
     }

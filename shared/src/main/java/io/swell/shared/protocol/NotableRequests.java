@@ -13,15 +13,29 @@ import java.util.List;
  * @param slowest that were answered, slowest first
  * @param failed latest first
  * @param waits of the last hour, oldest first; without steps in which no request ended. Older versions do not send them
+ * @param counts of the last minutes, without zeros. Older versions do not send them
  */
 public record NotableRequests(
         List<Notable> slowest,
         List<Notable> failed,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Waits> waits)
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Waits> waits,
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Count> counts)
         implements WireMessage {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
     public NotableRequests {}
+
+    /** Without retries, hedges and refusals. */
+    public NotableRequests(List<Notable> slowest, List<Notable> failed, List<Waits> waits) {
+        this(slowest, failed, waits, List.of());
+    }
+
+    /**
+     * How often something happened for one reason.
+     *
+     * @param kind {@code retries}, {@code hedges}, {@code refusals} or {@code outliers}
+     */
+    public record Count(String kind, String reason, long count) {}
 
     /**
      * One request.

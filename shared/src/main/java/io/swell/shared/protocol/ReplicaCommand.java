@@ -7,8 +7,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.List;
 
 /** Everything a {@code ReplicaActor} accepts. */
 public sealed interface ReplicaCommand {
@@ -19,7 +21,7 @@ public sealed interface ReplicaCommand {
      *
      * <p>The two waiting times let a full replica serve all processes in the order of their requests. Older versions do
      * not send them; their requests are accepted or refused independently of others. Nor do they send the three parts of a
-     * {@link CallContext}.
+     * {@link CallContext} and the four of a {@link CallChain}.
      *
      * @param requestId unique among the requests of {@code replyTo}
      * @param remaining until the caller's timeout
@@ -36,7 +38,11 @@ public sealed interface ReplicaCommand {
             long nextWaitedMicros,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callId,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String traceparent,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String tracestate)
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String tracestate,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> callers,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
+            @JsonInclude(Include.NON_DEFAULT) boolean repeated,
+            @JsonInclude(Include.NON_DEFAULT) int priority)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
@@ -48,8 +54,41 @@ public sealed interface ReplicaCommand {
                 Duration remaining,
                 ActorRef<HandleCommand> replyTo,
                 long waitedMicros,
+                long nextWaitedMicros,
+                CallContext context,
+                CallChain chain) {
+            this(
+                    requestId,
+                    request,
+                    remaining,
+                    replyTo,
+                    waitedMicros,
+                    nextWaitedMicros,
+                    context.requestId(),
+                    context.traceparent(),
+                    context.tracestate(),
+                    chain.callers(),
+                    chain.cycle(),
+                    chain.repeated(),
+                    chain.priority());
+        }
+
+        public Execute(
+                long requestId,
+                Payload request,
+                Duration remaining,
+                ActorRef<HandleCommand> replyTo,
+                long waitedMicros,
                 long nextWaitedMicros) {
-            this(requestId, request, remaining, replyTo, waitedMicros, nextWaitedMicros, "", "", "");
+            this(
+                    requestId,
+                    request,
+                    remaining,
+                    replyTo,
+                    waitedMicros,
+                    nextWaitedMicros,
+                    CallContext.NONE,
+                    CallChain.NONE);
         }
 
         public Execute(long requestId, Payload request, Duration remaining, ActorRef<HandleCommand> replyTo) {
@@ -60,12 +99,16 @@ public sealed interface ReplicaCommand {
         public CallContext context() {
             return new CallContext(callId, traceparent, tracestate);
         }
+
+        public CallChain chain() {
+            return new CallChain(callers, cycle, repeated, priority);
+        }
     }
 
     /**
      * The caller of this request no longer waits. Answered with {@link HandleCommand.RequestUnknown} if the replica has
      * not begun it, and then it never begins; otherwise with the ordinary answer of the request. Processed before
-     * requests in the replica's mailbox.
+     * requests in the replica's mailbox. No effect on the streams of a request that has been answered.
      */
     record Abandon(long requestId, ActorRef<HandleCommand> replyTo)
             implements ReplicaCommand, WireMessage, ControlMessage {}

@@ -3,6 +3,7 @@ package io.swell.shared.protocol;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import java.time.Duration;
+import java.util.Optional;
 
 /** How a request ended, for its caller. Never leaves the JVM. */
 public sealed interface RequestOutcome {
@@ -23,8 +24,15 @@ public sealed interface RequestOutcome {
      * Too many requests waited already; user code has not run.
      *
      * @param why which limit was reached; empty for {@code max-queued-requests}
+     * @param retryAfter how long the replicas need for the requests that wait; empty if it is not known
      */
-    record Rejected(DeploymentId deployment, int maxQueuedRequests, String why) implements Failure {
+    record Rejected(DeploymentId deployment, int maxQueuedRequests, String why, Optional<Duration> retryAfter)
+            implements Failure {
+
+        /** A rejection without a time to come back. */
+        public Rejected(DeploymentId deployment, int maxQueuedRequests, String why) {
+            this(deployment, maxQueuedRequests, why, Optional.empty());
+        }
 
         /** The handle's queue was full. */
         public Rejected(DeploymentId deployment, int maxQueuedRequests) {
@@ -38,17 +46,21 @@ public sealed interface RequestOutcome {
 
         @Override
         public String message() {
-            return why.isEmpty()
+            String reason = why.isEmpty()
                     ? "deployment " + deployment + " has " + maxQueuedRequests
                             + " requests waiting at this handle already (max-queued-requests)"
                     : "the request to deployment " + deployment + " was not accepted: " + why;
+            return reason
+                    + retryAfter
+                            .map(time -> "; try again in " + time.toMillis() + " ms")
+                            .orElse("");
         }
     }
 
     /**
      * The request timed out; user code may have run.
      *
-     * @param why why no replica ran; empty if one did or if it is not known
+     * @param why why no replica got it; empty if one did or if it is not known
      */
     record Expired(DeploymentId deployment, Duration timeout, boolean begun, String why) implements Failure {
 
@@ -128,9 +140,15 @@ public sealed interface RequestOutcome {
         /** The process of the caller cannot decode the response. */
         public static final String RESPONSE_UNREADABLE = "ResponseUnreadable";
 
+        /** The replica was stopped before user code had answered. */
+        public static final String REPLICA_STOPPED = "ReplicaStopped";
+
+        /** User code declined the request without any effect. Qualified, unlike the names of other exceptions. */
+        public static final String TRY_AGAIN = "io.swell.replica.TryAgain";
+
         @Override
         public boolean begun() {
-            return true;
+            return !errorType.equals(TRY_AGAIN);
         }
 
         @Override
@@ -141,6 +159,7 @@ public sealed interface RequestOutcome {
                 case RESPONSE_UNSENDABLE, RESPONSE_TOO_LARGE ->
                     "the response of deployment " + deployment + " cannot be sent: " + error;
                 case RESPONSE_UNREADABLE -> "the response of deployment " + deployment + " cannot be read: " + error;
+                case TRY_AGAIN -> "deployment " + deployment + " declined the request: " + error;
                 default -> "the handler of deployment " + deployment + " failed with " + errorType + ": " + error;
             };
         }

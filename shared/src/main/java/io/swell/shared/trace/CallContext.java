@@ -61,11 +61,7 @@ public record CallContext(String requestId, String traceparent, String tracestat
         try {
             return work.call();
         } finally {
-            if (before == null) {
-                CURRENT.remove();
-            } else {
-                CURRENT.set(before);
-            }
+            CURRENT.set(before); // remove() would allocate a new entry for each request
         }
     }
 }

@@ -51,7 +51,9 @@ final class OpenTelemetryTracing implements Tracing {
         @Nullable Tracer known = tracer;
         if (known == null) {
             known = find();
-            tracer = known;
+            if (known != null) {
+                tracer = known;
+            }
         }
         return known;
     }

@@ -61,12 +61,21 @@ class WireRoundTripTest {
 
     /** Parts that version 0.1 does not send. */
     private static final Map<Class<?>, List<String>> NEWER = Map.of(
-            HandleCommand.RequestCompleted.class, List.of("inLine"),
+            HandleCommand.RequestCompleted.class, List.of("inLine", "streaming"),
             HandleCommand.RequestFailed.class, List.of("inLine"),
             HandleCommand.RequestRefused.class, List.of("inLine"),
             ReplicaCommand.Execute.class,
-                    List.of("waitedMicros", "nextWaitedMicros", "callId", "traceparent", "tracestate"),
-            NotableRequests.class, List.of("waits"),
+                    List.of(
+                            "waitedMicros",
+                            "nextWaitedMicros",
+                            "callId",
+                            "traceparent",
+                            "tracestate",
+                            "callers",
+                            "cycle",
+                            "repeated",
+                            "priority"),
+            NotableRequests.class, List.of("waits", "counts"),
             ChangeAnswer.class, List.of("storage"),
             SeedCommand.AskCluster.class, List.of("founded"),
             SeedCommand.TellCluster.class, List.of("founded"));
@@ -156,7 +165,7 @@ class WireRoundTripTest {
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
-                        prefix + "HandleCommand$RequestCompleted[requestId, response, inLine]",
+                        prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming]",
                         prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
@@ -171,7 +180,7 @@ class WireRoundTripTest {
                         prefix + "PusherCommand$SnapshotNeeded[term, sequence, nextInterval]",
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
-                                + " nextWaitedMicros, callId, traceparent, tracestate]",
+                                + " nextWaitedMicros, callId, traceparent, tracestate, callers, cycle, repeated, priority]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded]",
@@ -186,7 +195,7 @@ class WireRoundTripTest {
                         prefix + "HistoryCommand$KeepCopy[copies]",
                         prefix + "HistoryAnswer[knownMillis, sinceMillis, watchedMillis, found, last]",
                         prefix + "RequestsCommand$GetRequests[deployment, replyTo]",
-                        prefix + "NotableRequests[slowest, failed, waits]");
+                        prefix + "NotableRequests[slowest, failed, waits, counts]");
     }
 
     @Test

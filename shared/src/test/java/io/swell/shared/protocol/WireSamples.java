@@ -130,7 +130,7 @@ final class WireSamples {
                         TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica)), controller),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
-                new HandleCommand.RequestCompleted(1, payload, true),
+                new HandleCommand.RequestCompleted(1, payload, true, true),
                 new HandleCommand.RequestFailed(
                         2, "java.lang.IllegalStateException", "what\nhappened: \u00e9\u4e16", true),
                 new HandleCommand.RequestRefused(3, REPLICA, true, true),
@@ -144,7 +144,20 @@ final class WireSamples {
                 new HostCommand.ReportReceived(TERM, 9),
                 new PusherCommand.ReportAcknowledged(TERM, 4, Duration.ofNanos(1_000_000_001)),
                 new PusherCommand.SnapshotNeeded(Term.NONE, 5, Duration.ofDays(100)),
-                new ReplicaCommand.Execute(6, payload, Duration.ZERO, handle, 7, 8, "order-7", "00-1-2-01", "vendor=x"),
+                new ReplicaCommand.Execute(
+                        6,
+                        payload,
+                        Duration.ZERO,
+                        handle,
+                        7,
+                        8,
+                        "order-7",
+                        "00-1-2-01",
+                        "vendor=x",
+                        List.of("a"),
+                        "a → a",
+                        true,
+                        -1),
                 new ReplicaCommand.Abandon(7, handle),
                 new SeedCommand.AskCluster(PROCESS, 5, seed, 1_760_000_000_000L),
                 new SeedCommand.TellCluster(PROCESS, 0, -1),
@@ -166,7 +179,8 @@ final class WireSamples {
                 new NotableRequests(
                         List.of(new NotableRequests.Notable("order-7", "", 1_900_000_000_000L, 5, 6, "", "")),
                         List.of(new NotableRequests.Notable("8", "0af7", 1, 2, 3, "TIMEOUT", "no answer")),
-                        List.of(new NotableRequests.Waits(1_900_000_000_000L, 20_000, new int[] {800, 0, 3}))));
+                        List.of(new NotableRequests.Waits(1_900_000_000_000L, 20_000, new int[] {800, 0, 3})),
+                        List.of(new NotableRequests.Count("retries", "unreachable", 3))));
     }
 
     private static DeploymentHistory history() {
@@ -222,7 +236,14 @@ final class WireSamples {
 
     private HostedReplica hosted(long blockedMillis) {
         return new HostedReplica(
-                REPLICA, "v1", ReplicaPhase.CRASHED, "it \"fell\"", replica, OptionalInt.of(3), blockedMillis);
+                REPLICA,
+                "v1",
+                ReplicaPhase.CRASHED,
+                "it \"fell\"",
+                replica,
+                OptionalInt.of(3),
+                blockedMillis,
+                blockedMillis == 0 ? "" : "a → b → a");
     }
 
     private static HostCommand.ReplicaSpec spec() {

@@ -3,9 +3,11 @@ package io.swell.node.management.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.NotableRequests;
+import io.swell.shared.protocol.NotableRequests.Count;
 import io.swell.shared.protocol.NotableRequests.Notable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param failed failed requests, latest first
  * @param missing nodes that did not answer
  * @param waits oldest first; steps without requests are left out
+ * @param counts retries, hedges, refusals and outliers of the last five minutes by reason, most frequent first
  */
 public record RequestsView(
-        String deployment, List<Request> slowest, List<Request> failed, List<String> missing, List<Waits> waits) {
+        String deployment,
+        List<Request> slowest,
+        List<Request> failed,
+        List<String> missing,
+        List<Waits> waits,
+        List<Count> counts) {
 
     private static final int MOST = 20;
 
@@ -100,7 +108,22 @@ public record RequestsView(
                 merged(answers.values().stream()
                         .flatMap(Optional::stream)
                         .flatMap(requests -> requests.waits().stream())
-                        .toList()));
+                        .toList()),
+                counts(answers.values()));
+    }
+
+    private static List<Count> counts(Collection<Optional<NotableRequests>> answers) {
+        Map<String, Count> sums = new TreeMap<>();
+        answers.stream()
+                .flatMap(Optional::stream)
+                .flatMap(requests -> requests.counts().stream())
+                .forEach(count -> sums.merge(
+                        count.kind() + " " + count.reason(),
+                        count,
+                        (one, other) -> new Count(one.kind(), one.reason(), one.count() + other.count())));
+        return sums.values().stream()
+                .sorted(Comparator.comparingLong(Count::count).reversed())
+                .toList();
     }
 
     /**

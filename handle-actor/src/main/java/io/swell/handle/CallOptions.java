@@ -1,0 +1,96 @@
+package io.swell.handle;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Options of one call. Immutable.
+ *
+ * <pre>{@code
+ * orders.call(CallOptions.idempotent().withPriority(Priority.HIGH), order);
+ * }</pre>
+ */
+public final class CallOptions {
+
+    private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null);
+
+    final boolean isIdempotent;
+    final boolean isDetached;
+    final @Nullable Priority priority;
+    final @Nullable Duration timeout;
+    final @Nullable String requestId;
+
+    private CallOptions(
+            boolean isIdempotent,
+            boolean isDetached,
+            @Nullable Priority priority,
+            @Nullable Duration timeout,
+            @Nullable String requestId) {
+        this.isIdempotent = isIdempotent;
+        this.isDetached = isDetached;
+        this.priority = priority;
+        this.timeout = timeout;
+        this.requestId = requestId;
+    }
+
+    /** The options of {@code call(request)}. */
+    public static CallOptions defaults() {
+        return DEFAULTS;
+    }
+
+    /** The defaults, {@link #asIdempotent}. */
+    public static CallOptions idempotent() {
+        return DEFAULTS.asIdempotent();
+    }
+
+    /** The defaults, {@link #asDetached}. */
+    public static CallOptions detached() {
+        return DEFAULTS.asDetached();
+    }
+
+    /** The defaults, {@link #withPriority}. */
+    public static CallOptions priority(Priority priority) {
+        return DEFAULTS.withPriority(priority);
+    }
+
+    /** The request may run more than once, so it is retried and hedged as if the deployment were {@code idempotent}. */
+    public CallOptions asIdempotent() {
+        return new CallOptions(true, isDetached, priority, timeout, requestId);
+    }
+
+    /** For a handler's call that must outlive its request: it inherits neither deadline, cancellation nor priority. */
+    public CallOptions asDetached() {
+        return new CallOptions(isIdempotent, true, priority, timeout, requestId);
+    }
+
+    /** Replaces the priority of the request that the handler works on, or else {@link Priority#NORMAL}. */
+    public CallOptions withPriority(Priority other) {
+        return new CallOptions(
+                isIdempotent,
+                isDetached,
+                Objects.requireNonNull(other, "priority must not be null"),
+                timeout,
+                requestId);
+    }
+
+    /** Replaces {@code request-timeout}, for all attempts together. Positive; at most 30 days. */
+    public CallOptions withTimeout(Duration other) {
+        return new CallOptions(
+                isIdempotent,
+                isDetached,
+                priority,
+                Objects.requireNonNull(other, "timeout must not be null"),
+                requestId);
+    }
+
+    /** Names the request in failures and for the handler: 1 to 128 visible ASCII characters without spaces. */
+    public CallOptions withRequestId(String other) {
+        return new CallOptions(
+                isIdempotent,
+                isDetached,
+                priority,
+                timeout,
+                Objects.requireNonNull(other, "requestId must not be null"));
+    }
+}

@@ -1,0 +1,36 @@
+package io.swell.handle.routing;
+
+/** Something that a handle did to protect a call or its deployment. Counted for metrics and the page. */
+public enum CallEvent {
+    RETRY_REPLICA_LOST("retries", "replica_lost"),
+    RETRY_UNREACHABLE("retries", "unreachable"),
+    RETRY_TRY_AGAIN("retries", "try_again"),
+    HEDGE("hedges", "slow"),
+    REFUSED_QUEUE_FULL("refusals", "queue_full"),
+    REFUSED_MEMORY("refusals", "memory"),
+    /** A waiting request made room for a more important one. */
+    REFUSED_PRIORITY("refusals", "priority"),
+    /** A waiting request had too little time left to be answered. */
+    REFUSED_DEADLINE("refusals", "deadline"),
+    /** A retry or a hedge was not sent. */
+    REFUSED_BUDGET("refusals", "retry_budget"),
+    OUTLIER_FAILING("outliers", "failing"),
+    OUTLIER_SLOW("outliers", "slow");
+
+    private final String kind;
+    private final String reason;
+
+    CallEvent(String kind, String reason) {
+        this.kind = kind;
+        this.reason = reason;
+    }
+
+    /** Name of its metric, without the prefix. */
+    public String kind() {
+        return kind;
+    }
+
+    public String reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,53 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a call may have another attempt, apart from the {@link RetryBudget}. */
+final class RetryPolicy {
+
+    /** A request that ends its replica must not end all of them. */
+    private static final int MOST_RUNS = 3;
+
+    private RetryPolicy() {}
+
+    /** Why another replica may succeed where this failure occurred; null if it would fail alike. */
+    static @Nullable CallEvent reasonFor(RequestOutcome.Failure failure) {
+        if (failure instanceof HandlerFailed failed) {
+            return switch (failed.errorType()) {
+                case HandlerFailed.TRY_AGAIN -> CallEvent.RETRY_TRY_AGAIN;
+                case HandlerFailed.REPLICA_STOPPED -> CallEvent.RETRY_REPLICA_LOST;
+                default -> null;
+            };
+        }
+        return failure instanceof ReplicaDied ? CallEvent.RETRY_REPLICA_LOST : null;
+    }
+
+    /** Whether an attempt that is at a replica may be followed by another one. */
+    static boolean allows(PendingRequest attempt, CallEvent reason, RunningReplicas running, long nowNanos) {
+        if (attempt.remainingNanos(nowNanos) <= 0
+                || attempt.chain().repeated()
+                || running.limits().routing().retryBudget() == 0
+                || attempt.others().stream()
+                        .anyMatch(other -> !other.isRunning() || other.replica().isReachable())) {
+            return false;
+        }
+        if (reason == CallEvent.RETRY_TRY_AGAIN) {
+            return running.replicas().stream().anyMatch(replica -> replica.isUsable() && !attempt.hasTried(replica));
+        }
+        return isIdempotent(attempt, running) && (attempt.attempts == null || attempt.attempts.runs() < MOST_RUNS);
+    }
+
+    /** After which time at its replica an attempt is hedged; 0 for never. */
+    static long hedgeAfterNanos(PendingRequest attempt, RunningReplicas running) {
+        return isIdempotent(attempt, running) && attempt.attempts == null
+                ? running.history().times().hedgeNanos()
+                : 0;
+    }
+
+    private static boolean isIdempotent(PendingRequest attempt, RunningReplicas running) {
+        return attempt.isIdempotent() || running.limits().routing().idempotent();
+    }
+}

@@ -1,0 +1,150 @@
+package io.swell.handle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import io.swell.handle.directory.DirectoryNotice;
+import io.swell.handle.routing.CallCounts;
+import io.swell.shared.config.RoutingConfig;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.ReplicaCommand.Abandon;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.RequestOutcome.Completed;
+import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.trace.CallChain;
+import java.time.Duration;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RetriedCallsTest {
+
+    private static final RoutingConfig IDEMPOTENT = new RoutingConfig(true, 0.2, OptionalInt.of(95), true);
+
+    private final HandleBench bench = new HandleBench();
+    private final ActorRef<HandleCommand> handle = bench.handle();
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    /** Sends a request to r1, then adds r2. */
+    private Execute atFirstOfTwo(RoutingConfig routing, CallChain chain) {
+        bench.setRouting(routing);
+        bench.route(handle, "r1");
+        bench.call(handle, "a", chain);
+        bench.route(handle, "r1", "r2");
+        bench.settle(handle);
+        return bench.executed("r1", "a");
+    }
+
+    private void decline(Execute execute) {
+        handle.tell(new RequestFailed(execute.requestId(), HandlerFailed.TRY_AGAIN, "loading"));
+    }
+
+    private void cutOff(String replica) {
+        bench.loadOf(replica).setReachable(false);
+        handle.tell(new DirectoryNotice.ReplicasUnreachable());
+    }
+
+    @Test
+    void anIdempotentCallSurvivesItsReplicaButACanaryCountsTheFailure() {
+        CallCounts canary = new CallCounts();
+        bench.loadOf("r1").countIn(canary);
+        atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.end(handle, "r1");
+
+        Execute retry = bench.executed("r2", "a");
+        HandleBench.complete(retry, "done");
+
+        bench.caller.expectMessage(new Completed("done"));
+        assertThat(retry.repeated()).isTrue();
+        assertThat(canary.failed()).isOne();
+        assertThat(bench.load(handle).arrivals()).isOne();
+        assertThat(bench.load(handle).failures()).isZero();
+    }
+
+    @Test
+    void otherCallsAreNotRepeated() {
+        atFirstOfTwo(RoutingConfig.DEFAULT, CallChain.NONE);
+        cutOff("r1");
+        bench.end(handle, "r1");
+
+        bench.caller.expectMessageClass(ReplicaDied.class);
+        assertThat(bench.events).isEmpty();
+    }
+
+    @Test
+    void theCallsOfARepeatedRequestAreNotRepeated() {
+        atFirstOfTwo(IDEMPOTENT, CallChain.NONE.again().through("page"));
+        bench.end(handle, "r1");
+
+        bench.caller.expectMessageClass(ReplicaDied.class);
+    }
+
+    @Test
+    void nothingIsRepeatedAfterTheDeadline() {
+        atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.advanceClockOnly(HandleBench.TIMEOUT);
+        bench.end(handle, "r1");
+
+        assertThat(bench.caller.expectMessageClass(Expired.class).begun()).isTrue();
+        assertThat(bench.events).isEmpty();
+    }
+
+    @Test
+    void aRequestAtAnUnreachableNodeIsRetriedAndMayStillBeAnsweredThere() {
+        Execute first = atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        cutOff("r1");
+        Execute retry = bench.executed("r2", "a");
+
+        HandleBench.complete(first, "after a pause");
+
+        bench.caller.expectMessage(new Completed("after a pause"));
+        bench.replica("r2").expectMessage(new Abandon(retry.requestId(), handle));
+    }
+
+    @Test
+    void aDeclinedRequestVisitsEachReplicaOnceAndStaysRetryable() {
+        decline(atFirstOfTwo(RoutingConfig.DEFAULT, CallChain.NONE));
+        decline(bench.executed("r2", "a"));
+
+        HandlerFailed failure = bench.caller.expectMessageClass(HandlerFailed.class);
+        assertThat(failure.begun()).isFalse();
+        assertThat(failure.message()).isEqualTo("deployment echo declined the request: loading");
+    }
+
+    @Test
+    void aRetryThatWaitsForAnotherReplicaHoldsUpNoOtherCall() {
+        Execute first = atFirstOfTwo(RoutingConfig.DEFAULT, CallChain.NONE);
+        bench.call(handle, "b");
+        bench.call(handle, "c");
+        decline(first);
+
+        bench.executed("r1", "c");
+        HandleBench.complete(bench.executed("r2", "b"), "done");
+        bench.settle(handle);
+        bench.advance(Duration.ofMillis(10), handle);
+        bench.executed("r2", "a");
+    }
+
+    @Test
+    void aSlowRequestIsHedgedAndTheLoserCancelled() {
+        bench.setRouting(IDEMPOTENT);
+        bench.learnResponseTime(handle, Duration.ofMillis(100));
+        Execute slow = atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.advance(Duration.ofMillis(99), handle);
+        assertThat(bench.events).isEmpty();
+
+        bench.advance(Duration.ofMillis(26), handle);
+        HandleBench.complete(bench.executed("r2", "a"), "quick");
+
+        bench.caller.expectMessage(new Completed("quick"));
+        bench.replica("r1").expectMessage(new Abandon(slow.requestId(), handle));
+        assertThat(bench.load(handle).running()).as("the loser keeps its slot").isOne();
+    }
+}

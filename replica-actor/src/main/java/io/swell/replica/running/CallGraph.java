@@ -1,0 +1,75 @@
+package io.swell.replica.running;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import io.swell.shared.trace.CallChain;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Which deployments call which, as far as the replicas of this process have seen. A chain alone does not show every cycle: A
+ * may call B for some requests, and B may call A for others. Thread-safe.
+ */
+final class CallGraph implements Extension {
+
+    /** All edges are forgotten this often, since code changes. Calls that are still made restore them at once. */
+    private static final long MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private static final ExtensionId<CallGraph> ID = new ExtensionId<>() {
+        @Override
+        public CallGraph createExtension(ActorSystem<?> system) {
+            return new CallGraph();
+        }
+    };
+
+    private final Map<String, Set<String>> callees = new ConcurrentHashMap<>();
+    private volatile long period;
+
+    static CallGraph of(ActorSystem<?> system) {
+        return system.registerExtension(ID);
+    }
+
+    /** Records a call, and returns its chain with the cycle that the call is part of, if any. */
+    CallChain add(CallChain chain, String called, long nowNanos) {
+        List<String> callers = chain.callers();
+        if (callers.isEmpty()) {
+            return chain;
+        }
+        if (period != nowNanos / MEMORY_NANOS) {
+            period = nowNanos / MEMORY_NANOS;
+            callees.clear();
+        }
+        for (int i = 0; i < callers.size(); i++) {
+            callees.computeIfAbsent(callers.get(i), first -> ConcurrentHashMap.newKeySet())
+                    .add(i + 1 < callers.size() ? callers.get(i + 1) : called);
+        }
+        List<String> path = new ArrayList<>();
+        return leadsTo(called, callers.get(callers.size() - 1), path, new HashSet<>())
+                ? chain.withCycle(String.join(" → ", path) + " → " + called)
+                : chain;
+    }
+
+    /** A depth-first search that leaves the way it found in {@code path}. */
+    private boolean leadsTo(String from, String goal, List<String> path, Set<String> visited) {
+        if (!visited.add(from)) {
+            return false;
+        }
+        path.add(from);
+        if (from.equals(goal)) {
+            return true;
+        }
+        for (String next : callees.getOrDefault(from, Set.of())) {
+            if (leadsTo(next, goal, path, visited)) {
+                return true;
+            }
+        }
+        path.remove(path.size() - 1);
+        return false;
+    }
+}
