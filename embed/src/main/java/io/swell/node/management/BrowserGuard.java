@@ -1,6 +1,7 @@
 package io.swell.node.management;
 
 import akka.http.javadsl.model.HttpHeader;
+import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
@@ -54,7 +55,7 @@ final class BrowserGuard {
         request.getHeader("Origin")
                 .map(origin -> origin.value())
                 .filter(origin ->
-                        !isOwn(origin, host) && request.getHeader(OWN_PAGE).isEmpty())
+                        !isOwn(origin, host) && request.getHeader(OWN_PAGE).isEmpty() && !isForScript(request))
                 .ifPresent(origin -> {
                     throw refuse("Origin", "must be this endpoint: other sites may not use it", origin);
                 });
@@ -70,6 +71,12 @@ final class BrowserGuard {
         return response.addHeaders(HEADERS.stream()
                 .filter(header -> response.getHeader(header.name()).isEmpty())
                 .toList());
+    }
+
+    /** Browsers request JavaScript modules with {@code Origin}, and a page cannot add a header. The files contain no data. */
+    private static boolean isForScript(HttpRequest request) {
+        return request.method().equals(HttpMethods.GET)
+                && request.getUri().path().matches("/page/[\\w-]+\\.js");
     }
 
     private static boolean isOwn(String origin, Optional<Host> host) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that the endpoint refuses, and slow clients that it does not wait for. */
@@ -65,6 +66,16 @@ class EndpointDefenceTest {
                 .POST(BodyPublishers.noBody()));
 
         assertThat(answer.error()).startsWith("replicas is missing");
+    }
+
+    /** This node has no page, so a request that passes ends with 404. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"/page/what-if.js, 404", "/page/overview, 403", "/deployments, 403"})
+    void onlyScriptsOfThePageMayBeReadWithAnotherOrigin(String path, int status) throws Exception {
+        Answer answer =
+                node.send(HttpRequest.newBuilder(node.url().resolve(path)).header("Origin", "https://swell.example"));
+
+        assertThat(answer.status()).isEqualTo(status);
     }
 
     @Test
