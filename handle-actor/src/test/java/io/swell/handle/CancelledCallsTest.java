@@ -1,6 +1,8 @@
 package io.swell.handle;
 
 import static io.swell.handle.HandleBench.ECHO;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +78,7 @@ class CancelledCallsTest {
             assertThat(latest.queued()).isEqualTo(1);
             return latest;
         });
-        assertThat(load.failures()).isEqualTo(1);
+        assertThat(load.get(FAILURES)).isEqualTo(1);
         HandleBench.complete(first, "done");
         bench.executed("r1", "last");
     }
@@ -123,7 +125,7 @@ class CancelledCallsTest {
         HandleBench.complete(bench.executed("r1", "again"), "done");
         actor.tell(new HandleCommand.Cancel(ticket));
 
-        assertThat(bench.load(actor).completions()).isEqualTo(2);
+        assertThat(bench.load(actor).get(COMPLETIONS)).isEqualTo(2);
         bench.caller.expectMessage(new Completed("done"));
         bench.caller.expectNoMessage(Duration.ZERO);
         bench.replica("r1").expectNoMessage(Duration.ZERO);

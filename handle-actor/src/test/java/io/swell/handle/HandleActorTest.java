@@ -1,6 +1,11 @@
 package io.swell.handle;
 
 import static io.swell.handle.HandleBench.ECHO;
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -51,7 +56,7 @@ class HandleActorTest {
         bench.caller.expectMessage(new Completed("world"));
         LoadSnapshot load = bench.load(handle);
         assertThat(load.ongoing()).isZero();
-        assertThat(load.completions()).isEqualTo(1);
+        assertThat(load.get(COMPLETIONS)).isEqualTo(1);
         assertThat(bench.loadOf("r1").reserved()).isZero();
     }
 
@@ -62,7 +67,7 @@ class HandleActorTest {
         Execute execute = bench.executed("r1", "hello");
         handle.tell(new RequestFailed(execute.requestId(), "java.io.IOException", "disk full"));
         bench.caller.expectMessage(new HandlerFailed(ECHO, "java.io.IOException", "disk full"));
-        assertThat(bench.load(handle).failures()).isEqualTo(1);
+        assertThat(bench.load(handle).get(FAILURES)).isEqualTo(1);
     }
 
     @Test
@@ -112,8 +117,8 @@ class HandleActorTest {
         bench.executed("r1", 1);
         LoadSnapshot load = bench.load(handle);
         assertThat(load.ongoing()).isEqualTo(2);
-        assertThat(load.rejections()).isEqualTo(1);
-        assertThat(load.arrivals()).isEqualTo(3);
+        assertThat(load.get(REJECTIONS)).isEqualTo(1);
+        assertThat(load.get(ARRIVALS)).isEqualTo(3);
     }
 
     @Test
@@ -220,7 +225,7 @@ class HandleActorTest {
         bench.caller.expectMessage(new ReplicaDied(HandleBench.id("r1")));
         HandleBench.complete(execute, "too late");
         bench.end(handle, "r1");
-        assertThat(bench.load(handle).failures()).isEqualTo(1);
+        assertThat(bench.load(handle).get(FAILURES)).isEqualTo(1);
         bench.caller.expectNoMessage(Duration.ZERO);
         assertThat(bench.loadOf("r1").reserved()).isZero();
     }
@@ -234,8 +239,8 @@ class HandleActorTest {
         bench.caller.expectMessage(new NotRunning(ECHO, "there is no such deployment"));
         LoadSnapshot load = bench.load(handle);
         assertThat(load.ongoing()).isZero();
-        assertThat(load.failures()).isEqualTo(1);
-        assertThat(load.rejections()).isEqualTo(1);
+        assertThat(load.get(FAILURES)).isEqualTo(1);
+        assertThat(load.get(REJECTIONS)).isEqualTo(1);
         assertThat(bench.answered).extracting(AnsweredRequest::isDeployed).containsOnly(false);
     }
 
@@ -283,6 +288,6 @@ class HandleActorTest {
         bench.route(handle, 5, -1, "r1");
         bench.executed("r1", 1);
         bench.executed("r1", 2);
-        assertThat(bench.load(handle).lateWaits()).isEqualTo(1);
+        assertThat(bench.load(handle).get(LATE_WAITS)).isEqualTo(1);
     }
 }

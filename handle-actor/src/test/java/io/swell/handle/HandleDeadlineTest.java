@@ -2,6 +2,7 @@ package io.swell.handle;
 
 import static io.swell.handle.HandleBench.ABANDON_INTERVAL;
 import static io.swell.handle.HandleBench.ECHO;
+import static io.swell.shared.load.LoadCounters.FAILURES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -115,7 +116,7 @@ class HandleDeadlineTest {
             bench.replica("r1").expectMessage(new Abandon(execute.requestId(), handle));
         }
         handle.tell(new RequestUnknown(execute.requestId()));
-        assertThat(bench.load(handle).failures()).isEqualTo(1);
+        assertThat(bench.load(handle).get(FAILURES)).isEqualTo(1);
         assertThat(bench.loadOf("r1").reserved()).isZero();
         bench.advance(ABANDON_INTERVAL.multipliedBy(3), handle);
         bench.replica("r1").expectNoMessage(Duration.ZERO);

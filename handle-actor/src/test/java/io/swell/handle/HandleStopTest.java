@@ -1,6 +1,7 @@
 package io.swell.handle;
 
 import static io.swell.handle.HandleBench.ECHO;
+import static io.swell.shared.load.LoadCounters.FAILURES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
@@ -41,7 +42,7 @@ class HandleStopTest {
         bench.caller.expectMessage(new NotRunning(ECHO, "the handle has stopped", true));
         LoadSnapshot load = meter.read(bench.nanoTime());
         assertThat(load.ongoing()).isZero();
-        assertThat(load.failures()).isEqualTo(2);
+        assertThat(load.get(FAILURES)).isEqualTo(2);
         assertThat(bench.loadOf("r1").reserved()).isZero();
     }
 

@@ -1,5 +1,6 @@
 package io.swell.handle;
 
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -103,6 +104,6 @@ class OverloadedHandleTest {
         assertThat(bench.load(handle).running()).isOne();
         handle.tell(new RequestUnknown(id));
         assertThat(bench.load(handle).running()).isZero();
-        assertThat(bench.load(handle).completions()).isOne();
+        assertThat(bench.load(handle).get(COMPLETIONS)).isOne();
     }
 }

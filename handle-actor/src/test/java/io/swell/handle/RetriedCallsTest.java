@@ -1,5 +1,7 @@
 package io.swell.handle;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -64,8 +66,8 @@ class RetriedCallsTest {
         bench.caller.expectMessage(new Completed("done"));
         assertThat(retry.repeated()).isTrue();
         assertThat(canary.failed()).isOne();
-        assertThat(bench.load(handle).arrivals()).isOne();
-        assertThat(bench.load(handle).failures()).isZero();
+        assertThat(bench.load(handle).get(ARRIVALS)).isOne();
+        assertThat(bench.load(handle).get(FAILURES)).isZero();
     }
 
     @Test

@@ -1,5 +1,10 @@
 package io.swell.bench.sender;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -118,10 +123,10 @@ final class Drainage {
 
         private void step() {
             for (int row = 0; row < columns.rows(); row++) {
-                columns.running()[row] = (columns.running()[row] + 1) % 3;
-                columns.runningMicros()[row] += STEP.runningMicros();
-                columns.arrivals()[row] += STEP.arrivals();
-                columns.completions()[row] += STEP.completions();
+                columns.column(RUNNING)[row] = (columns.column(RUNNING)[row] + 1) % 3;
+                columns.column(RUNNING_MICROS)[row] += STEP.get(RUNNING_MICROS);
+                columns.column(ARRIVALS)[row] += STEP.get(ARRIVALS);
+                columns.column(COMPLETIONS)[row] += STEP.get(COMPLETIONS);
             }
         }
 

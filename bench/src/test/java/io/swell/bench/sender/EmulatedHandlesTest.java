@@ -1,5 +1,7 @@
 package io.swell.bench.sender;
 
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -69,10 +71,10 @@ class EmulatedHandlesTest {
     @Test
     void swellsReportContainsAllOngoingRequests() {
         assertThat(pusher.collect(false, 6 * SECOND).stream()
-                        .mapToLong(part ->
-                                Arrays.stream(part.load().unpacked().queued()).sum()
-                                        + Arrays.stream(part.load().unpacked().running())
-                                                .sum())
+                        .mapToLong(part -> Arrays.stream(part.load().unpacked().column(QUEUED))
+                                        .sum()
+                                + Arrays.stream(part.load().unpacked().column(RUNNING))
+                                        .sum())
                         .sum())
                 .isEqualTo(handles.ongoing());
     }

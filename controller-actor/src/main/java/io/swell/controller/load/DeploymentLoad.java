@@ -1,5 +1,11 @@
 package io.swell.controller.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
+
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.shared.id.DeploymentId;
 
@@ -65,25 +71,25 @@ public final class DeploymentLoad implements RequestCounts {
 
     public Counters counters() {
         return new Counters(
-                loads.arrivals(ordinal),
-                loads.completions(ordinal),
-                loads.failures(ordinal),
-                loads.rejections(ordinal),
-                loads.lateWaits(ordinal));
+                loads.counted(ordinal, ARRIVALS),
+                loads.counted(ordinal, COMPLETIONS),
+                loads.counted(ordinal, FAILURES),
+                loads.counted(ordinal, REJECTIONS),
+                loads.counted(ordinal, LATE_WAITS));
     }
 
     @Override
     public long arrivals() {
-        return loads.arrivals(ordinal);
+        return loads.counted(ordinal, ARRIVALS);
     }
 
     @Override
     public long ends() {
-        return loads.completions(ordinal) + loads.failures(ordinal);
+        return loads.counted(ordinal, COMPLETIONS) + loads.counted(ordinal, FAILURES);
     }
 
     @Override
     public long lateWaits() {
-        return loads.lateWaits(ordinal);
+        return loads.counted(ordinal, LATE_WAITS);
     }
 }

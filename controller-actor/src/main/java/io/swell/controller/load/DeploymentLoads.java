@@ -1,8 +1,12 @@
 package io.swell.controller.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.LoadCounters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -45,13 +49,11 @@ final class DeploymentLoads {
     private int[] unreachableOngoing = {};
     private long[] settledMicros = {};
     private long[] countTimesArrival = {};
-    private long[] arrivals = {};
-    private long[] completions = {};
-    private long[] failures = {};
     private long[] completionsAtFailure = {};
     private long[] failuresInARow = {};
-    private long[] rejections = {};
-    private long[] lateWaits = {};
+
+    /** A column for each of the {@link LoadCounters}; those before the arrivals stay empty. */
+    private final long[][] counters = new long[LoadCounters.REPORTED][0];
 
     /** The deployment of that name, if it is known. */
     @Nullable
@@ -123,13 +125,11 @@ final class DeploymentLoads {
         vacant.set(ordinal);
         settledMicros[ordinal] = 0;
         countTimesArrival[ordinal] = 0;
-        arrivals[ordinal] = 0;
-        completions[ordinal] = 0;
-        failures[ordinal] = 0;
         completionsAtFailure[ordinal] = 0;
         failuresInARow[ordinal] = 0;
-        rejections[ordinal] = 0;
-        lateWaits[ordinal] = 0;
+        for (int counter = ARRIVALS; counter < counters.length; counter++) {
+            counters[counter][ordinal] = 0;
+        }
     }
 
     DeploymentId id(int ordinal) {
@@ -164,29 +164,13 @@ final class DeploymentLoads {
         return settledMicros[ordinal] + ongoing[ordinal] * nowMicros - countTimesArrival[ordinal];
     }
 
-    long arrivals(int ordinal) {
-        return arrivals[ordinal];
-    }
-
-    long completions(int ordinal) {
-        return completions[ordinal];
-    }
-
-    long failures(int ordinal) {
-        return failures[ordinal];
+    long counted(int ordinal, int counter) {
+        return counters[counter][ordinal];
     }
 
     /** Requests that have failed since the last one that succeeded. */
     long failuresInARow(int ordinal) {
-        return completionsAtFailure[ordinal] == completions[ordinal] ? failuresInARow[ordinal] : 0;
-    }
-
-    long rejections(int ordinal) {
-        return rejections[ordinal];
-    }
-
-    long lateWaits(int ordinal) {
-        return lateWaits[ordinal];
+        return completionsAtFailure[ordinal] == counted(ordinal, COMPLETIONS) ? failuresInARow[ordinal] : 0;
     }
 
     /** Removes the load that a process had since {@code arrivedMicros}. */
@@ -225,18 +209,15 @@ final class DeploymentLoads {
         settledMicros[ordinal] += micros;
     }
 
-    void count(int ordinal, long arrived, long completed, long failed, long rejected, long late) {
-        arrivals[ordinal] += arrived;
-        completions[ordinal] += completed;
-        if ((failed | rejected | late) != 0) {
-            failures[ordinal] += failed;
-            if (failed != 0 && completionsAtFailure[ordinal] != completions[ordinal]) {
-                completionsAtFailure[ordinal] = completions[ordinal];
-                failuresInARow[ordinal] = 0;
-            }
-            failuresInARow[ordinal] += failed;
-            rejections[ordinal] += rejected;
-            lateWaits[ordinal] += late;
+    /** Adds to a counter. The completions of an entry must be added before its failures. */
+    void count(int ordinal, int counter, long growth) {
+        if (growth == 0) {
+            return;
+        }
+        counters[counter][ordinal] += growth;
+        if (counter == FAILURES) {
+            failuresInARow[ordinal] = failuresInARow(ordinal) + growth;
+            completionsAtFailure[ordinal] = counted(ordinal, COMPLETIONS);
         }
     }
 
@@ -265,12 +246,10 @@ final class DeploymentLoads {
         unreachableOngoing = Arrays.copyOf(unreachableOngoing, capacity);
         settledMicros = Arrays.copyOf(settledMicros, capacity);
         countTimesArrival = Arrays.copyOf(countTimesArrival, capacity);
-        arrivals = Arrays.copyOf(arrivals, capacity);
-        completions = Arrays.copyOf(completions, capacity);
-        failures = Arrays.copyOf(failures, capacity);
         completionsAtFailure = Arrays.copyOf(completionsAtFailure, capacity);
         failuresInARow = Arrays.copyOf(failuresInARow, capacity);
-        rejections = Arrays.copyOf(rejections, capacity);
-        lateWaits = Arrays.copyOf(lateWaits, capacity);
+        for (int counter = ARRIVALS; counter < counters.length; counter++) {
+            counters[counter] = Arrays.copyOf(counters[counter], capacity);
+        }
     }
 }

@@ -1,5 +1,13 @@
 package io.swell.controller.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
+import io.swell.shared.load.LoadCounters;
 import io.swell.shared.protocol.LoadColumns;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -21,6 +29,9 @@ final class ProcessRows {
 
     static final int NONE = -1;
 
+    /** Number of counters, from {@link LoadCounters#COMPLETIONS} on, of which 32 bits are kept. */
+    private static final int SHORT = LoadCounters.REPORTED - COMPLETIONS;
+
     /** Row of each of the process's numbers, plus one; 0 for none. */
     private int[] rowOf = {};
 
@@ -31,10 +42,10 @@ final class ProcessRows {
     private long[] integral = {};
     private long[] arrived = {};
     private long[] arrivals = {};
-    private int[] completions = {};
-    private int[] failures = {};
-    private int[] rejections = {};
-    private int[] lateWaits = {};
+
+    /** {@link #SHORT} values for each row. */
+    private int[] counters = {};
+
     private final BitSet known = new BitSet();
     private final BitSet mentioned = new BitSet();
     private final BitSet used = new BitSet();
@@ -101,10 +112,7 @@ final class ProcessRows {
         mentioned.clear(row);
         integral[row] = 0;
         arrivals[row] = 0;
-        completions[row] = 0;
-        failures[row] = 0;
-        rejections[row] = 0;
-        lateWaits[row] = 0;
+        Arrays.fill(counters, row * SHORT, (row + 1) * SHORT, 0);
     }
 
     int handles(int row) {
@@ -143,50 +151,43 @@ final class ProcessRows {
 
     /** Whether the entry may follow the held one: no value is negative, no counter falls. */
     boolean admits(LoadColumns columns, int entry, int row) {
+        boolean isKnown = known.get(row);
+        for (int i = 0; i < SHORT; i++) {
+            long reported = columns.column(COMPLETIONS + i)[entry];
+            if (reported < 0 || (isKnown && (int) reported - counters[row * SHORT + i] < 0)) {
+                return false;
+            }
+        }
         return columns.handles()[entry] >= 0
-                && columns.queued()[entry] >= 0
-                && columns.running()[entry] >= 0
-                && columns.queued()[entry] + columns.running()[entry] >= 0
-                && columns.queuedMicros()[entry] >= 0
-                && columns.runningMicros()[entry] >= 0
-                && columns.queuedMicros()[entry] + columns.runningMicros()[entry] >= integral[row]
-                && columns.arrivals()[entry] >= arrivals[row]
-                && grows(row, completions, columns.completions()[entry])
-                && grows(row, failures, columns.failures()[entry])
-                && grows(row, rejections, columns.rejections()[entry])
-                && grows(row, lateWaits, columns.lateWaits()[entry]);
-    }
-
-    private boolean grows(int row, int[] held, long reported) {
-        return reported >= 0 && ((int) reported - held[row] >= 0 || !known.get(row));
+                && columns.column(QUEUED)[entry] >= 0
+                && columns.column(RUNNING)[entry] >= 0
+                && columns.column(QUEUED)[entry] + columns.column(RUNNING)[entry] <= Integer.MAX_VALUE
+                && columns.column(QUEUED_MICROS)[entry] >= 0
+                && columns.column(RUNNING_MICROS)[entry] >= 0
+                && columns.column(QUEUED_MICROS)[entry] + columns.column(RUNNING_MICROS)[entry] >= integral[row]
+                && columns.column(ARRIVALS)[entry] >= arrivals[row];
     }
 
     /** Adds the growth since the held entry to the deployment's counters. */
     void count(LoadColumns columns, int entry, int row, DeploymentLoads loads) {
-        loads.count(
-                ordinal[row],
-                columns.arrivals()[entry] - arrivals[row],
-                growth(row, completions, columns.completions()[entry]),
-                growth(row, failures, columns.failures()[entry]),
-                growth(row, rejections, columns.rejections()[entry]),
-                growth(row, lateWaits, columns.lateWaits()[entry]));
-    }
-
-    private long growth(int row, int[] held, long reported) {
-        return known.get(row) ? (int) reported - held[row] : reported;
+        loads.count(ordinal[row], ARRIVALS, columns.column(ARRIVALS)[entry] - arrivals[row]);
+        boolean isKnown = known.get(row);
+        for (int i = 0; i < SHORT; i++) {
+            long reported = columns.column(COMPLETIONS + i)[entry];
+            loads.count(ordinal[row], COMPLETIONS + i, isKnown ? (int) reported - counters[row * SHORT + i] : reported);
+        }
     }
 
     void keep(LoadColumns columns, int entry, int row, long nowMicros) {
         handles[row] = columns.handles()[entry];
-        queued[row] = columns.queued()[entry];
-        ongoing[row] = columns.queued()[entry] + columns.running()[entry];
-        integral[row] = columns.queuedMicros()[entry] + columns.runningMicros()[entry];
+        queued[row] = (int) columns.column(QUEUED)[entry];
+        ongoing[row] = queued[row] + (int) columns.column(RUNNING)[entry];
+        integral[row] = columns.column(QUEUED_MICROS)[entry] + columns.column(RUNNING_MICROS)[entry];
         arrived[row] = nowMicros;
-        arrivals[row] = columns.arrivals()[entry];
-        completions[row] = (int) columns.completions()[entry];
-        failures[row] = (int) columns.failures()[entry];
-        rejections[row] = (int) columns.rejections()[entry];
-        lateWaits[row] = (int) columns.lateWaits()[entry];
+        arrivals[row] = columns.column(ARRIVALS)[entry];
+        for (int i = 0; i < SHORT; i++) {
+            counters[row * SHORT + i] = (int) columns.column(COMPLETIONS + i)[entry];
+        }
         known.set(row);
         mentioned.set(row);
     }
@@ -217,9 +218,6 @@ final class ProcessRows {
         integral = Arrays.copyOf(integral, capacity);
         arrived = Arrays.copyOf(arrived, capacity);
         arrivals = Arrays.copyOf(arrivals, capacity);
-        completions = Arrays.copyOf(completions, capacity);
-        failures = Arrays.copyOf(failures, capacity);
-        rejections = Arrays.copyOf(rejections, capacity);
-        lateWaits = Arrays.copyOf(lateWaits, capacity);
+        counters = Arrays.copyOf(counters, capacity * SHORT);
     }
 }

@@ -1,5 +1,9 @@
 package io.swell.controller.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
@@ -140,10 +144,10 @@ class ClusterLoadPropertyTest {
             return new LoadSnapshot(
                     random.nextInt(5),
                     random.nextInt(5),
-                    row.queuedMicros() + random.nextInt(1_000_000),
-                    row.runningMicros() + random.nextInt(1_000_000),
-                    row.arrivals() + random.nextInt(10),
-                    row.completions() + random.nextInt(10),
+                    row.get(QUEUED_MICROS) + random.nextInt(1_000_000),
+                    row.get(RUNNING_MICROS) + random.nextInt(1_000_000),
+                    row.get(ARRIVALS) + random.nextInt(10),
+                    row.get(COMPLETIONS) + random.nextInt(10),
                     0,
                     0,
                     0);

@@ -1,5 +1,9 @@
 package io.swell.controller.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
@@ -29,7 +33,10 @@ final class NaiveLoad {
         }
 
         long integral(long nowMicros) {
-            return load.queuedMicros() + load.runningMicros() - pastMicros + ongoing() * (nowMicros - arrivedMicros);
+            return load.get(QUEUED_MICROS)
+                    + load.get(RUNNING_MICROS)
+                    - pastMicros
+                    + ongoing() * (nowMicros - arrivedMicros);
         }
     }
 
@@ -85,8 +92,8 @@ final class NaiveLoad {
         rows.forEach((deployment, load) -> {
             Entry entry = process.entries.computeIfAbsent(deployment, any -> {
                 Entry begun = new Entry(deployment);
-                begun.pastMicros = process.reported ? 0 : load.queuedMicros() + load.runningMicros();
-                begun.pastArrivals = process.reported ? 0 : load.arrivals();
+                begun.pastMicros = process.reported ? 0 : load.get(QUEUED_MICROS) + load.get(RUNNING_MICROS);
+                begun.pastArrivals = process.reported ? 0 : load.get(ARRIVALS);
                 return begun;
             });
             entry.load = load;
@@ -119,8 +126,8 @@ final class NaiveLoad {
     }
 
     long arrivals(DeploymentId deployment) {
-        return sum(deployment, entry -> entry.load.arrivals() - entry.pastArrivals, true, true)
-                + sumOfLeft(deployment, entry -> entry.load.arrivals() - entry.pastArrivals);
+        return sum(deployment, entry -> entry.load.get(ARRIVALS) - entry.pastArrivals, true, true)
+                + sumOfLeft(deployment, entry -> entry.load.get(ARRIVALS) - entry.pastArrivals);
     }
 
     long integral(DeploymentId deployment, long nowMicros) {

@@ -1,5 +1,7 @@
 package io.swell.node.reports;
 
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.load.ClusterLoad;
@@ -139,8 +141,8 @@ final class ReportingCluster {
                     .as("ongoing requests when integrals are compared")
                     .isZero();
             error += controller.load().load(deployment).integralMicros(micros())
-                    - truth.queuedMicros()
-                    - truth.runningMicros();
+                    - truth.get(QUEUED_MICROS)
+                    - truth.get(RUNNING_MICROS);
         }
         return error;
     }

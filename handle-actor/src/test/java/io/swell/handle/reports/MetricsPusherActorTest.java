@@ -3,6 +3,9 @@ package io.swell.handle.reports;
 import static io.swell.handle.reports.PusherFixture.INTERVAL;
 import static io.swell.handle.reports.PusherFixture.PROCESS;
 import static io.swell.handle.reports.PusherFixture.TERM;
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
@@ -80,7 +83,7 @@ class MetricsPusherActorTest {
 
         MetricsReport next = process.nextReport();
         assertThat(next.sequence()).isEqualTo(unanswered.sequence() + 1);
-        assertThat(next.load().unpacked().queued()).containsExactly(5);
+        assertThat(next.load().unpacked().column(QUEUED)).containsExactly(5);
         process.nothingSent();
     }
 
@@ -114,7 +117,7 @@ class MetricsPusherActorTest {
         MetricsReport snapshot = process.nextReport();
         assertThat(snapshot.isSnapshot()).isTrue();
         assertThat(snapshot.names()).containsExactly("echo");
-        assertThat(snapshot.load().unpacked().queued()).containsExactly(2);
+        assertThat(snapshot.load().unpacked().column(QUEUED)).containsExactly(2);
     }
 
     @Test
@@ -140,7 +143,7 @@ class MetricsPusherActorTest {
 
         MetricsReport report = process.nextReport();
         assertThat(report.urgent()).isTrue();
-        assertThat(report.load().unpacked().queued()).containsExactly(1);
+        assertThat(report.load().unpacked().column(QUEUED)).containsExactly(1);
     }
 
     @Test
@@ -171,7 +174,7 @@ class MetricsPusherActorTest {
 
         process.acknowledge(inFlight);
 
-        assertThat(process.nextReport().load().unpacked().queued()).containsExactly(1);
+        assertThat(process.nextReport().load().unpacked().column(QUEUED)).containsExactly(1);
     }
 
     @Test
@@ -191,7 +194,7 @@ class MetricsPusherActorTest {
         process.queue(meter, 1);
         process.urgent();
 
-        assertThat(process.nextReport().load().unpacked().queued()).containsExactly(9);
+        assertThat(process.nextReport().load().unpacked().column(QUEUED)).containsExactly(9);
     }
 
     @Test
@@ -233,9 +236,9 @@ class MetricsPusherActorTest {
         MetricsReport report = nextAfterHandleGone();
 
         assertThat(report.load().unpacked().handles()).containsExactly(0);
-        assertThat(report.load().unpacked().queued()).containsExactly(0);
-        assertThat(report.load().unpacked().queuedMicros()).containsExactly(2 * 300_000);
-        assertThat(report.load().unpacked().arrivals()).containsExactly(2);
+        assertThat(report.load().unpacked().column(QUEUED)).containsExactly(0);
+        assertThat(report.load().unpacked().column(QUEUED_MICROS)).containsExactly(2 * 300_000);
+        assertThat(report.load().unpacked().column(ARRIVALS)).containsExactly(2);
     }
 
     /** The pusher learns of the handle's end asynchronously, maybe only after the next report. */

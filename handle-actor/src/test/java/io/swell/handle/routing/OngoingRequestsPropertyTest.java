@@ -1,5 +1,9 @@
 package io.swell.handle.routing;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.config.RoutingConfig;
@@ -101,7 +105,7 @@ class OngoingRequestsPropertyTest {
         LoadSnapshot end = meter.read(now * 1_000);
         assertThat(end.ongoing()).isZero();
         assertThat(ongoing.hasStreams()).isFalse();
-        assertThat(end.arrivals()).isEqualTo(answersByRequest.size());
+        assertThat(end.get(ARRIVALS)).isEqualTo(answersByRequest.size());
         assertThat(answersByRequest).allSatisfy(answers -> assertThat(answers).hasSize(1));
         assertThat(replicas)
                 .allSatisfy(replica -> assertThat(replica.reserved()).isZero());
@@ -260,7 +264,7 @@ class OngoingRequestsPropertyTest {
         assertThat(load.running()).as("running, %s", when).isEqualTo(reserved);
         assertThat(load.queued()).as("queued, %s", when).isNotNegative();
         assertThat(load.queued()).as("waiting, %s", when).isGreaterThanOrEqualTo(ongoing.hasWaiting() ? 1 : 0);
-        assertThat(load.arrivals() - load.completions() - load.failures() - load.rejections())
+        assertThat(load.get(ARRIVALS) - load.get(COMPLETIONS) - load.get(FAILURES) - load.get(REJECTIONS))
                 .as("calls that have not ended, %s", when)
                 .isBetween((long) ongoing.unanswered(), (long) load.ongoing());
         long unanswered = answersByRequest.stream().filter(List::isEmpty).count();

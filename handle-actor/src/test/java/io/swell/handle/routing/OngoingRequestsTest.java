@@ -1,5 +1,10 @@
 package io.swell.handle.routing;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.load.LoadMeter;
@@ -172,11 +177,11 @@ class OngoingRequestsTest {
         ongoing.queue(request(0), -1, 0);
         replica.tryReserve(9);
         PendingRequest request = Loads.assignNext(ongoing, replica, 10, 11);
-        assertThat(load().lateWaits()).isEqualTo(1);
+        assertThat(load().get(LATE_WAITS)).isEqualTo(1);
         ongoing.refused(request.id(), 12);
         replica.tryReserve(9);
         Loads.assignNext(ongoing, replica, 10, 13);
-        assertThat(load().lateWaits()).isEqualTo(1);
+        assertThat(load().get(LATE_WAITS)).isEqualTo(1);
     }
 
     @Test
@@ -184,7 +189,7 @@ class OngoingRequestsTest {
         ongoing.queue(request(0), -1, 0);
         replica.tryReserve(9);
         Loads.assignNext(ongoing, replica, 10, 10);
-        assertThat(load().lateWaits()).isZero();
+        assertThat(load().get(LATE_WAITS)).isZero();
     }
 
     @Test
@@ -238,7 +243,13 @@ class OngoingRequestsTest {
     private LoadSnapshot load() {
         LoadSnapshot s = meter.read(0);
         return counts(
-                s.queued(), s.running(), s.arrivals(), s.completions(), s.failures(), s.rejections(), s.lateWaits());
+                s.queued(),
+                s.running(),
+                s.get(ARRIVALS),
+                s.get(COMPLETIONS),
+                s.get(FAILURES),
+                s.get(REJECTIONS),
+                s.get(LATE_WAITS));
     }
 
     private static LoadSnapshot counts(

@@ -1,5 +1,16 @@
 package io.swell.shared.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.FAILURES_IN_QUEUE;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -29,16 +40,7 @@ public final class LoadMeter {
     private int version;
 
     private long updatedMicros;
-    private int queued;
-    private int running;
-    private long queuedMicros;
-    private long runningMicros;
-    private long arrivals;
-    private long completions;
-    private long failures;
-    private long failuresInQueue;
-    private long rejections;
-    private long lateWaits;
+    private final long[] values = new long[LoadCounters.ALL];
 
     private long readQueuedMicros;
     private long readRunningMicros;
@@ -51,16 +53,16 @@ public final class LoadMeter {
     /** A request arrived and was refused. */
     public void rejected(long nowNanos) {
         int next = begin(nowNanos);
-        arrivals++;
-        rejections++;
+        values[ARRIVALS]++;
+        values[REJECTIONS]++;
         end(next);
     }
 
     /** A request arrived and waits. */
     public void queued(long nowNanos) {
         int next = begin(nowNanos);
-        arrivals++;
-        queued++;
+        values[ARRIVALS]++;
+        values[QUEUED]++;
         end(next);
     }
 
@@ -71,10 +73,10 @@ public final class LoadMeter {
      */
     public void assigned(long nowNanos, boolean late) {
         int next = begin(nowNanos);
-        queued--;
-        running++;
+        values[QUEUED]--;
+        values[RUNNING]++;
         if (late) {
-            lateWaits++;
+            values[LATE_WAITS]++;
         }
         end(next);
     }
@@ -82,15 +84,15 @@ public final class LoadMeter {
     /** An assigned request was refused by its replica and waits again. */
     public void returned(long nowNanos) {
         int next = begin(nowNanos);
-        running--;
-        queued++;
+        values[RUNNING]--;
+        values[QUEUED]++;
         end(next);
     }
 
     /** A further attempt of a request waits. It is load, but no arrival. */
     public void repeated(long nowNanos) {
         int next = begin(nowNanos);
-        queued++;
+        values[QUEUED]++;
         end(next);
     }
 
@@ -98,9 +100,9 @@ public final class LoadMeter {
     public void superseded(long nowNanos, boolean wasRunning) {
         int next = begin(nowNanos);
         if (wasRunning) {
-            running--;
+            values[RUNNING]--;
         } else {
-            queued--;
+            values[QUEUED]--;
         }
         end(next);
     }
@@ -108,33 +110,33 @@ public final class LoadMeter {
     /** A waiting request was refused to make room for a more important one. */
     public void displaced(long nowNanos) {
         int next = begin(nowNanos);
-        queued--;
-        rejections++;
+        values[QUEUED]--;
+        values[REJECTIONS]++;
         end(next);
     }
 
     /** User code answered a running request. */
     public void completed(long nowNanos) {
         int next = begin(nowNanos);
-        running--;
-        completions++;
+        values[RUNNING]--;
+        values[COMPLETIONS]++;
         end(next);
     }
 
     /** A running request ended without an answer of user code. */
     public void failed(long nowNanos) {
         int next = begin(nowNanos);
-        running--;
-        failures++;
+        values[RUNNING]--;
+        values[FAILURES]++;
         end(next);
     }
 
     /** A waiting request ended before a replica had it. */
     public void failedInQueue(long nowNanos) {
         int next = begin(nowNanos);
-        queued--;
-        failures++;
-        failuresInQueue++;
+        values[QUEUED]--;
+        values[FAILURES]++;
+        values[FAILURES_IN_QUEUE]++;
         end(next);
     }
 
@@ -162,7 +164,7 @@ public final class LoadMeter {
     public int ongoing() {
         while (true) {
             int before = (int) VERSION.getAcquire(this);
-            int seen = queued + running;
+            int seen = (int) (values[QUEUED] + values[RUNNING]);
             VarHandle.loadLoadFence();
             if ((before & 1) == 0 && (int) VERSION.getOpaque(this) == before) {
                 return seen;
@@ -174,34 +176,20 @@ public final class LoadMeter {
     /** False if the writer wrote meanwhile: then nothing was added. */
     private boolean tryAddTo(LoadSum sum, long now) {
         int before = (int) VERSION.getAcquire(this);
-        int seenQueued = queued;
-        int seenRunning = running;
+        long[] seen = sum.reading;
+        for (int counter = 0; counter < LoadCounters.ALL; counter++) {
+            seen[counter] = values[counter];
+        }
         long ahead = Math.max(0, now - updatedMicros);
-        long seenQueuedMicros = Math.max(readQueuedMicros, queuedMicros + seenQueued * ahead);
-        long seenRunningMicros = Math.max(readRunningMicros, runningMicros + seenRunning * ahead);
-        long seenArrivals = arrivals;
-        long seenCompletions = completions;
-        long seenFailures = failures;
-        long seenFailuresInQueue = failuresInQueue;
-        long seenRejections = rejections;
-        long seenLateWaits = lateWaits;
         VarHandle.loadLoadFence();
         if ((before & 1) != 0 || (int) VERSION.getOpaque(this) != before) {
             return false;
         }
-        readQueuedMicros = seenQueuedMicros;
-        readRunningMicros = seenRunningMicros;
-        sum.add(
-                seenQueued,
-                seenRunning,
-                seenQueuedMicros,
-                seenRunningMicros,
-                seenArrivals,
-                seenCompletions,
-                seenFailures,
-                seenRejections,
-                seenLateWaits,
-                seenFailuresInQueue);
+        readQueuedMicros = Math.max(readQueuedMicros, seen[QUEUED_MICROS] + seen[QUEUED] * ahead);
+        readRunningMicros = Math.max(readRunningMicros, seen[RUNNING_MICROS] + seen[RUNNING] * ahead);
+        seen[QUEUED_MICROS] = readQueuedMicros;
+        seen[RUNNING_MICROS] = readRunningMicros;
+        sum.addReading();
         return true;
     }
 
@@ -212,7 +200,7 @@ public final class LoadMeter {
 
     /** Whether the number of ongoing requests makes a report urgent. For the writer. */
     public boolean isPastEdge() {
-        return queued + running > edge;
+        return values[QUEUED] + values[RUNNING] > edge;
     }
 
     private int begin(long nowNanos) {
@@ -222,8 +210,8 @@ public final class LoadMeter {
         long now = micros(nowNanos);
         long elapsed = now - updatedMicros;
         if (elapsed > 0) {
-            queuedMicros += queued * elapsed;
-            runningMicros += running * elapsed;
+            values[QUEUED_MICROS] += values[QUEUED] * elapsed;
+            values[RUNNING_MICROS] += values[RUNNING] * elapsed;
             updatedMicros = now;
         }
         return next + 1;

@@ -1,97 +1,68 @@
 package io.swell.shared.load;
 
-/**
- * The values of one or several meters at an instant. {@code queued} and {@code running} are present values; the others
- * are cumulative and never fall.
- *
- * <p>Integrals are in request-microseconds: 3 requests waiting for 2 s are 6,000,000. A {@code long} holds 29 years of
- * 10,000 ongoing requests.
- *
- * @param queued requests waiting at the handle now
- * @param running requests assigned to a replica now
- * @param queuedMicros integral of {@code queued} over the process's monotonic time
- * @param runningMicros integral of {@code running} over the process's monotonic time
- * @param arrivals requests that arrived, including refused ones
- * @param completions requests answered by user code
- * @param failures accepted requests that failed, including expired ones
- * @param rejections requests refused because the queue was full or the deployment cannot run
- * @param lateWaits requests that waited longer than the deployment's {@code slo.wait} before they were assigned
- * @param failuresInQueue those of {@code failures} that ended before a replica had them; load reports leave them out
- */
-public record LoadSnapshot(
-        int queued,
-        int running,
-        long queuedMicros,
-        long runningMicros,
-        long arrivals,
-        long completions,
-        long failures,
-        long rejections,
-        long lateWaits,
-        long failuresInQueue) {
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.RUNNING;
 
-    public static final LoadSnapshot ZERO = new LoadSnapshot(0, 0, 0, 0, 0, 0, 0, 0, 0);
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
-    /** Values without a request that failed in the queue. */
-    public LoadSnapshot(
-            int queued,
-            int running,
-            long queuedMicros,
-            long runningMicros,
-            long arrivals,
-            long completions,
-            long failures,
-            long rejections,
-            long lateWaits) {
-        this(queued, running, queuedMicros, runningMicros, arrivals, completions, failures, rejections, lateWaits, 0);
+/** The {@link LoadCounters} of one or several meters at an instant. Immutable. */
+public final class LoadSnapshot {
+
+    public static final LoadSnapshot ZERO = new LoadSnapshot();
+
+    private final long[] values;
+
+    /** @param values in the order of {@link LoadCounters}; missing ones are 0 */
+    public LoadSnapshot(long... values) {
+        this.values = Arrays.copyOf(values, LoadCounters.ALL);
+    }
+
+    public long get(int counter) {
+        return values[counter];
+    }
+
+    public int queued() {
+        return (int) values[QUEUED];
+    }
+
+    public int running() {
+        return (int) values[RUNNING];
     }
 
     /** Queued plus running. */
     public int ongoing() {
-        return queued + running;
+        return queued() + running();
     }
 
     public LoadSnapshot plus(LoadSnapshot other) {
-        return new LoadSnapshot(
-                queued + other.queued,
-                running + other.running,
-                queuedMicros + other.queuedMicros,
-                runningMicros + other.runningMicros,
-                arrivals + other.arrivals,
-                completions + other.completions,
-                failures + other.failures,
-                rejections + other.rejections,
-                lateWaits + other.lateWaits,
-                failuresInQueue + other.failuresInQueue);
+        LoadSnapshot sum = new LoadSnapshot();
+        Arrays.setAll(sum.values, counter -> values[counter] + other.values[counter]);
+        return sum;
     }
 
     /** The values of a handle that has ended: cumulative ones stay, present ones are 0. */
     public LoadSnapshot withoutCounts() {
-        return new LoadSnapshot(
-                0,
-                0,
-                queuedMicros,
-                runningMicros,
-                arrivals,
-                completions,
-                failures,
-                rejections,
-                lateWaits,
-                failuresInQueue);
+        return plus(new LoadSnapshot(-queued(), -running()));
     }
 
     /** The values after a time without changes: integrals grow, counters stay. */
     public LoadSnapshot extrapolated(long micros) {
-        return new LoadSnapshot(
-                queued,
-                running,
-                queuedMicros + queued * micros,
-                runningMicros + running * micros,
-                arrivals,
-                completions,
-                failures,
-                rejections,
-                lateWaits,
-                failuresInQueue);
+        return plus(new LoadSnapshot(0, 0, queued() * micros, running() * micros));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LoadSnapshot load && Arrays.equals(values, load.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(values);
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(values);
     }
 }

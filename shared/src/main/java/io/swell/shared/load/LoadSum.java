@@ -1,88 +1,53 @@
 package io.swell.shared.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 /** A mutable {@link LoadSnapshot}, to add up thousands of meters without creating objects. One thread only. */
 public final class LoadSum {
 
-    private int queued;
-    private int running;
-    private long queuedMicros;
-    private long runningMicros;
-    private long arrivals;
-    private long completions;
-    private long failures;
-    private long rejections;
-    private long lateWaits;
-    private long failuresInQueue;
+    private final long[] values = new long[LoadCounters.ALL];
+
+    /** A meter copies its counters here, and has them added if the copy is consistent. */
+    final long[] reading = new long[LoadCounters.ALL];
 
     /** Queued plus running. */
     public int ongoing() {
-        return queued + running;
+        return (int) (values[QUEUED] + values[RUNNING]);
     }
 
     /** Resets the sum to a start value. */
     public LoadSum set(LoadSnapshot start) {
-        queued = start.queued();
-        running = start.running();
-        queuedMicros = start.queuedMicros();
-        runningMicros = start.runningMicros();
-        arrivals = start.arrivals();
-        completions = start.completions();
-        failures = start.failures();
-        rejections = start.rejections();
-        lateWaits = start.lateWaits();
-        failuresInQueue = start.failuresInQueue();
+        for (int counter = 0; counter < LoadCounters.ALL; counter++) {
+            values[counter] = start.get(counter);
+        }
         return this;
     }
 
-    /** Adds the values of a meter. */
-    void add(
-            int moreQueued,
-            int moreRunning,
-            long moreQueuedMicros,
-            long moreRunningMicros,
-            long moreArrivals,
-            long moreCompletions,
-            long moreFailures,
-            long moreRejections,
-            long moreLateWaits,
-            long moreFailuresInQueue) {
-        queued += moreQueued;
-        running += moreRunning;
-        queuedMicros += moreQueuedMicros;
-        runningMicros += moreRunningMicros;
-        arrivals += moreArrivals;
-        completions += moreCompletions;
-        failures += moreFailures;
-        rejections += moreRejections;
-        lateWaits += moreLateWaits;
-        failuresInQueue += moreFailuresInQueue;
+    void addReading() {
+        for (int counter = 0; counter < LoadCounters.ALL; counter++) {
+            values[counter] += reading[counter];
+        }
     }
 
     /** Whether nothing has happened since {@code earlier}, except that time has passed. */
     public boolean continues(LoadSnapshot earlier, long micros) {
-        return queued == earlier.queued()
-                && running == earlier.running()
-                && queuedMicros == earlier.queuedMicros() + earlier.queued() * micros
-                && runningMicros == earlier.runningMicros() + earlier.running() * micros
-                && arrivals == earlier.arrivals()
-                && completions == earlier.completions()
-                && failures == earlier.failures()
-                && rejections == earlier.rejections()
-                && lateWaits == earlier.lateWaits();
+        for (int counter = ARRIVALS; counter < LoadCounters.REPORTED; counter++) {
+            if (values[counter] != earlier.get(counter)) {
+                return false;
+            }
+        }
+        return values[QUEUED] == earlier.queued()
+                && values[RUNNING] == earlier.running()
+                && values[QUEUED_MICROS] == earlier.get(QUEUED_MICROS) + earlier.queued() * micros
+                && values[RUNNING_MICROS] == earlier.get(RUNNING_MICROS) + earlier.running() * micros;
     }
 
     /** The present values. */
     public LoadSnapshot snapshot() {
-        return new LoadSnapshot(
-                queued,
-                running,
-                queuedMicros,
-                runningMicros,
-                arrivals,
-                completions,
-                failures,
-                rejections,
-                lateWaits,
-                failuresInQueue);
+        return new LoadSnapshot(values);
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Counts load in handles and adds it up. No Akka. Read {@link io.swell.shared.load.LoadMeter} first, then {@link
- * io.swell.shared.load.LoadSnapshot}.
+ * io.swell.shared.load.LoadCounters}.
  */
 @NullMarked
 package io.swell.shared.load;

@@ -1,6 +1,17 @@
 package io.swell.shared.protocol;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+
+import io.swell.shared.load.LoadCounters;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Encodes the rows of a report, one {@link PackedColumn} after the other. Two columns are encoded as differences: a
@@ -11,97 +22,68 @@ import java.nio.ByteBuffer;
  */
 final class ColumnsFormat {
 
-    private static final int COLUMNS = 11;
-    private static final int STEPS = 0;
+    /** The counters that are written as they are, after the steps and the handles and before the completions. */
+    private static final int[] PLAIN = IntStream.range(0, LoadCounters.REPORTED)
+            .filter(counter -> counter != COMPLETIONS)
+            .toArray();
 
     private ColumnsFormat() {}
 
-    static int bytes(LoadColumns load) {
-        PackedColumn packed = new PackedColumn(load.cells(), load.rows());
-        int bytes = 0;
-        for (int column = 0; column < COLUMNS; column++) {
-            fill(packed.cells(), load, column);
-            bytes += packed.measure(minWidth(column)).bytes();
-        }
+    static byte[] write(LoadColumns load) {
+        int[] size = {0};
+        forEachColumn(load, column -> size[0] += column.bytes());
+        byte[] bytes = new byte[size[0]];
+        ByteBuffer out = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        forEachColumn(load, column -> column.write(out));
         return bytes;
     }
 
-    static void write(LoadColumns load, ByteBuffer out) {
-        PackedColumn packed = new PackedColumn(load.cells(), load.rows());
-        for (int column = 0; column < COLUMNS; column++) {
-            fill(packed.cells(), load, column);
-            packed.measure(minWidth(column)).write(out);
+    private static void forEachColumn(LoadColumns load, Consumer<PackedColumn> each) {
+        int rows = load.rows();
+        long[] cells = load.cells();
+        for (int row = 0; row < rows; row++) {
+            cells[row] = load.deployment()[row] - (row == 0 ? -1L : load.deployment()[row - 1]);
         }
+        each.accept(new PackedColumn(cells, rows).measure(1));
+        for (int row = 0; row < rows; row++) {
+            cells[row] = load.handles()[row];
+        }
+        each.accept(new PackedColumn(cells, rows).measure(0));
+        for (int counter : PLAIN) {
+            each.accept(new PackedColumn(load.column(counter), rows).measure(0));
+        }
+        for (int row = 0; row < rows; row++) {
+            cells[row] = unexplained(load, row) - load.column(COMPLETIONS)[row];
+        }
+        each.accept(new PackedColumn(cells, rows).measure(0));
     }
 
     /** Reads into the existing rows. */
     static void read(ByteBuffer in, LoadColumns load) {
         int rows = load.rows();
         long[] cells = load.cells();
-        PackedColumn.read(in, minWidth(STEPS), cells, rows);
+        PackedColumn.read(in, 1, cells, rows);
         addUp(cells, load.deployment(), rows);
-        readInts(in, load.handles(), cells, rows);
-        readInts(in, load.queued(), cells, rows);
-        readInts(in, load.running(), cells, rows);
-        PackedColumn.read(in, 0, load.queuedMicros(), rows);
-        PackedColumn.read(in, 0, load.runningMicros(), rows);
-        PackedColumn.read(in, 0, load.arrivals(), rows);
-        PackedColumn.read(in, 0, load.failures(), rows);
-        PackedColumn.read(in, 0, load.rejections(), rows);
-        PackedColumn.read(in, 0, load.lateWaits(), rows);
         PackedColumn.read(in, 0, cells, rows);
         for (int row = 0; row < rows; row++) {
-            load.completions()[row] = unexplained(load, row) - cells[row];
+            load.handles()[row] = asInt(cells[row]);
         }
-    }
-
-    private static void readInts(ByteBuffer in, int[] into, long[] cells, int rows) {
+        for (int counter : PLAIN) {
+            PackedColumn.read(in, 0, load.column(counter), rows);
+        }
         PackedColumn.read(in, 0, cells, rows);
         for (int row = 0; row < rows; row++) {
-            into[row] = asInt(cells[row]);
-        }
-    }
-
-    private static int minWidth(int column) {
-        return column == STEPS ? 1 : 0;
-    }
-
-    private static void fill(long[] cells, LoadColumns load, int column) {
-        int rows = load.rows();
-        switch (column) {
-            case STEPS -> takeApart(load.deployment(), cells, rows);
-            case 1 -> widen(load.handles(), cells, rows);
-            case 2 -> widen(load.queued(), cells, rows);
-            case 3 -> widen(load.running(), cells, rows);
-            case 4 -> copy(load.queuedMicros(), cells, rows);
-            case 5 -> copy(load.runningMicros(), cells, rows);
-            case 6 -> copy(load.arrivals(), cells, rows);
-            case 7 -> copy(load.failures(), cells, rows);
-            case 8 -> copy(load.rejections(), cells, rows);
-            case 9 -> copy(load.lateWaits(), cells, rows);
-            default -> {
-                for (int row = 0; row < rows; row++) {
-                    cells[row] = unexplained(load, row) - load.completions()[row];
-                }
-            }
+            load.column(COMPLETIONS)[row] = unexplained(load, row) - cells[row];
         }
     }
 
     /** Arrivals that did not fail, were not refused and have ended. */
     private static long unexplained(LoadColumns load, int row) {
-        return load.arrivals()[row]
-                - load.failures()[row]
-                - load.rejections()[row]
-                - load.queued()[row]
-                - load.running()[row];
-    }
-
-    private static void takeApart(int[] numbers, long[] steps, int rows) {
-        long before = -1;
-        for (int row = 0; row < rows; row++) {
-            steps[row] = numbers[row] - before;
-            before = numbers[row];
-        }
+        return load.column(ARRIVALS)[row]
+                - load.column(FAILURES)[row]
+                - load.column(REJECTIONS)[row]
+                - asInt(load.column(QUEUED)[row])
+                - asInt(load.column(RUNNING)[row]);
     }
 
     private static void addUp(long[] steps, int[] numbers, int rows) {
@@ -117,15 +99,5 @@ final class ColumnsFormat {
             throw new IllegalArgumentException("a number or count must be a 32-bit integer, was: " + value);
         }
         return (int) value;
-    }
-
-    private static void widen(int[] from, long[] cells, int rows) {
-        for (int row = 0; row < rows; row++) {
-            cells[row] = from[row];
-        }
-    }
-
-    private static void copy(long[] from, long[] cells, int rows) {
-        System.arraycopy(from, 0, cells, 0, rows);
     }
 }

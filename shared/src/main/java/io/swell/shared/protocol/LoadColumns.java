@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.load.LoadCounters;
 import io.swell.shared.load.LoadSnapshot;
 import java.util.Arrays;
 
@@ -16,15 +17,7 @@ public final class LoadColumns {
     private int rows;
     private int[] deployment = {};
     private int[] handles = {};
-    private int[] queued = {};
-    private int[] running = {};
-    private long[] queuedMicros = {};
-    private long[] runningMicros = {};
-    private long[] arrivals = {};
-    private long[] completions = {};
-    private long[] failures = {};
-    private long[] rejections = {};
-    private long[] lateWaits = {};
+    private long[][] counters = new long[LoadCounters.REPORTED][0];
     private long[] cells = {};
 
     /** Creates rows of zeros. */
@@ -39,15 +32,7 @@ public final class LoadColumns {
         if (size > deployment.length) {
             deployment = new int[size];
             handles = new int[size];
-            queued = new int[size];
-            running = new int[size];
-            queuedMicros = new long[size];
-            runningMicros = new long[size];
-            arrivals = new long[size];
-            completions = new long[size];
-            failures = new long[size];
-            rejections = new long[size];
-            lateWaits = new long[size];
+            counters = new long[LoadCounters.REPORTED][size];
         }
         rows = size;
     }
@@ -66,54 +51,17 @@ public final class LoadColumns {
         return handles;
     }
 
-    public int[] queued() {
-        return queued;
-    }
-
-    public int[] running() {
-        return running;
-    }
-
-    public long[] queuedMicros() {
-        return queuedMicros;
-    }
-
-    public long[] runningMicros() {
-        return runningMicros;
-    }
-
-    public long[] arrivals() {
-        return arrivals;
-    }
-
-    public long[] completions() {
-        return completions;
-    }
-
-    public long[] failures() {
-        return failures;
-    }
-
-    public long[] rejections() {
-        return rejections;
-    }
-
-    public long[] lateWaits() {
-        return lateWaits;
+    /** The column of one of the reported {@link LoadCounters}. */
+    public long[] column(int counter) {
+        return counters[counter];
     }
 
     public void set(int row, int deploymentNumber, int handleCount, LoadSnapshot load) {
         deployment[row] = deploymentNumber;
         handles[row] = handleCount;
-        queued[row] = load.queued();
-        running[row] = load.running();
-        queuedMicros[row] = load.queuedMicros();
-        runningMicros[row] = load.runningMicros();
-        arrivals[row] = load.arrivals();
-        completions[row] = load.completions();
-        failures[row] = load.failures();
-        rejections[row] = load.rejections();
-        lateWaits[row] = load.lateWaits();
+        for (int counter = 0; counter < LoadCounters.REPORTED; counter++) {
+            counters[counter][row] = load.get(counter);
+        }
     }
 
     /** Buffer for a column that is encoded or decoded; at least as long as the rows. */

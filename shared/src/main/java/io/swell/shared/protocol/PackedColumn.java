@@ -16,7 +16,7 @@ import java.util.Arrays;
  * cells    cell - lowest, unsigned: width bytes each, lowest byte first; or a {@link Varint} each
  * </pre>
  *
- * Any {@code long} can be written. One object serves all columns of a report; buffers are little-endian.
+ * Any {@code long} can be written. Buffers are little-endian.
  */
 final class PackedColumn {
 
@@ -37,11 +37,6 @@ final class PackedColumn {
     PackedColumn(long[] cells, int rows) {
         this.cells = cells;
         this.rows = rows;
-    }
-
-    /** The cells, to be filled before {@link #measure}. */
-    long[] cells() {
-        return cells;
     }
 
     /** Chooses the encoding of the present cells, with a least number of bytes for each. */

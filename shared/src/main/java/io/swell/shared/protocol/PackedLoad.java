@@ -26,12 +26,7 @@ public final class PackedLoad {
 
     /** Packs the columns. */
     public static PackedLoad of(LoadColumns columns) {
-        if (columns.rows() == 0) {
-            return EMPTY;
-        }
-        byte[] bytes = new byte[ColumnsFormat.bytes(columns)];
-        ColumnsFormat.write(columns, ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
-        return new PackedLoad(columns.rows(), bytes);
+        return columns.rows() == 0 ? EMPTY : new PackedLoad(columns.rows(), ColumnsFormat.write(columns));
     }
 
     public int rows() {

@@ -1,5 +1,13 @@
 package io.swell.shared.recording;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.FAILURES_IN_QUEUE;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadSnapshot;
 
@@ -36,15 +44,15 @@ public record LoadRow(
 
     /** The difference between two readings of the same meters. */
     static LoadRow between(DeploymentId deployment, LoadSnapshot before, LoadSnapshot after) {
-        long failuresInQueue = after.failuresInQueue() - before.failuresInQueue();
+        long failuresInQueue = after.get(FAILURES_IN_QUEUE) - before.get(FAILURES_IN_QUEUE);
         return new LoadRow(
                 deployment,
-                after.arrivals() - before.arrivals(),
-                after.completions() - before.completions(),
-                after.failures() - before.failures() - failuresInQueue,
-                after.rejections() - before.rejections() + failuresInQueue,
-                after.runningMicros() - before.runningMicros(),
-                after.queuedMicros() - before.queuedMicros());
+                after.get(ARRIVALS) - before.get(ARRIVALS),
+                after.get(COMPLETIONS) - before.get(COMPLETIONS),
+                after.get(FAILURES) - before.get(FAILURES) - failuresInQueue,
+                after.get(REJECTIONS) - before.get(REJECTIONS) + failuresInQueue,
+                after.get(RUNNING_MICROS) - before.get(RUNNING_MICROS),
+                after.get(QUEUED_MICROS) - before.get(QUEUED_MICROS));
     }
 
     /** Whether nothing happened. */

@@ -1,5 +1,9 @@
 package io.swell.shared.load;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
@@ -71,8 +75,8 @@ class LoadMeterTest {
         LoadMeter meter = new LoadMeter(0);
         meter.queued(0);
         meter.queued(0);
-        assertThat(meter.read(3 * SECOND).queuedMicros()).isEqualTo(6_000_000);
-        assertThat(meter.read(4 * SECOND).queuedMicros()).isEqualTo(8_000_000);
+        assertThat(meter.read(3 * SECOND).get(QUEUED_MICROS)).isEqualTo(6_000_000);
+        assertThat(meter.read(4 * SECOND).get(QUEUED_MICROS)).isEqualTo(8_000_000);
     }
 
     @Test
@@ -98,7 +102,7 @@ class LoadMeterTest {
         meter.queued(0);
         meter.queued(5 * SECOND);
 
-        assertThat(meter.read(4 * SECOND).queuedMicros()).isEqualTo(5_000_000);
+        assertThat(meter.read(4 * SECOND).get(QUEUED_MICROS)).isEqualTo(5_000_000);
     }
 
     @Test
@@ -109,7 +113,7 @@ class LoadMeterTest {
             meter.queued(i * 999L); // 0.999 us apart
             meter.failedInQueue(i * 999L);
         }
-        assertThat(meter.read(999_000_000L).queuedMicros()).isEqualTo(999_000);
+        assertThat(meter.read(999_000_000L).get(QUEUED_MICROS)).isEqualTo(999_000);
     }
 
     @Test
@@ -144,7 +148,7 @@ class LoadMeterTest {
         while (size > 0) {
             spent += now - since[--size];
         }
-        assertThat(meter.read(now).queuedMicros()).as("seed %d", seed).isEqualTo(spent / 1_000);
+        assertThat(meter.read(now).get(QUEUED_MICROS)).as("seed %d", seed).isEqualTo(spent / 1_000);
     }
 
     @Test
@@ -166,9 +170,9 @@ class LoadMeterTest {
         LoadSnapshot last = LoadSnapshot.ZERO;
         for (int i = 0; i < 200_000; i++) {
             LoadSnapshot read = meter.read(System.nanoTime());
-            assertThat(read.arrivals()).isEqualTo(read.completions() + read.ongoing());
-            assertThat(read.runningMicros()).isGreaterThanOrEqualTo(last.runningMicros());
-            assertThat(read.completions()).isGreaterThanOrEqualTo(last.completions());
+            assertThat(read.get(ARRIVALS)).isEqualTo(read.get(COMPLETIONS) + read.ongoing());
+            assertThat(read.get(RUNNING_MICROS)).isGreaterThanOrEqualTo(last.get(RUNNING_MICROS));
+            assertThat(read.get(COMPLETIONS)).isGreaterThanOrEqualTo(last.get(COMPLETIONS));
             last = read;
         }
         stop.set(true);

@@ -1,5 +1,7 @@
 package io.swell.shared.load;
 
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
@@ -37,8 +39,8 @@ class LoadSnapshotTest {
         LoadSnapshot busy = new LoadSnapshot(10_000, 10_000, 0, 0, 0, 0, 0, 0, 0);
         long year = 365L * 24 * 3_600 * 1_000_000;
 
-        assertThat(busy.extrapolated(29 * year).queuedMicros()).isEqualTo(10_000 * 29 * year);
-        assertThat(busy.extrapolated(29 * year).runningMicros()).isPositive();
+        assertThat(busy.extrapolated(29 * year).get(QUEUED_MICROS)).isEqualTo(10_000 * 29 * year);
+        assertThat(busy.extrapolated(29 * year).get(RUNNING_MICROS)).isPositive();
     }
 
     /** Extrapolating in two steps equals one step; extrapolating a sum equals the sum of the extrapolated parts. */

@@ -69,8 +69,7 @@ class PackedColumnTest {
 
     @Test
     void doesNotWritePastTheEnd() {
-        PackedColumn column = new PackedColumn(new long[5], 3);
-        column.cells()[1] = 70_000;
+        PackedColumn column = new PackedColumn(new long[] {0, 70_000, 0, 0, 0}, 3);
         column.measure(0);
         ByteBuffer small = ByteBuffer.allocate(column.bytes() - 1).order(ByteOrder.LITTLE_ENDIAN);
         assertThatThrownBy(() -> column.write(small)).isInstanceOf(BufferOverflowException.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.shared.load.LoadSnapshot;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,22 @@ class PackedLoadTest {
     }
 
     /** Random cells of any size and sign: some columns are constant, some small, some mixed. */
+    /** The bytes are those of the released version, which must be able to read them. */
+    @Test
+    void keepsTheOrderOfItsColumns() {
+        LoadColumns columns = LoadColumns.ofSize(2);
+        columns.set(0, 3, 2, new LoadSnapshot(1, 2, 300, 40_000, 90, 60, 7, 8, 9));
+        columns.set(1, 7, 5, new LoadSnapshot(4, 9, 7_000_000, 11, 500, 400, 30, 20, 10));
+        PackedLoad packed = PackedLoad.of(columns);
+        ByteBuffer bytes = ByteBuffer.allocate(packed.wireBytes());
+
+        packed.write(bytes);
+
+        assertThat(HexFormat.of().formatHex(bytes.array()))
+                .isEqualTo("020108000001040003010200030104000709d80400949dab03"
+                        + "0216359c000009b401009a03010e00170110000c0112000101180019");
+    }
+
     private static LoadColumns columns(Random random, int rows) {
         LoadColumns columns = LoadColumns.ofSize(rows);
         int narrowest = random.nextInt(Long.SIZE);

@@ -1,5 +1,15 @@
 package io.swell.shared.protocol;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.COMPLETIONS;
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
+import static io.swell.shared.load.LoadCounters.REJECTIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
+
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -37,15 +47,15 @@ final class Spelled {
         StringJoiner columns = new StringJoiner(", ", "LoadColumns(", ")");
         columns.add("deployment=" + array(load.deployment()));
         columns.add("handles=" + array(load.handles()));
-        columns.add("queued=" + array(load.queued()));
-        columns.add("running=" + array(load.running()));
-        columns.add("queuedMicros=" + array(load.queuedMicros()));
-        columns.add("runningMicros=" + array(load.runningMicros()));
-        columns.add("arrivals=" + array(load.arrivals()));
-        columns.add("completions=" + array(load.completions()));
-        columns.add("failures=" + array(load.failures()));
-        columns.add("rejections=" + array(load.rejections()));
-        columns.add("lateWaits=" + array(load.lateWaits()));
+        columns.add("queued=" + array(load.column(QUEUED)));
+        columns.add("running=" + array(load.column(RUNNING)));
+        columns.add("queuedMicros=" + array(load.column(QUEUED_MICROS)));
+        columns.add("runningMicros=" + array(load.column(RUNNING_MICROS)));
+        columns.add("arrivals=" + array(load.column(ARRIVALS)));
+        columns.add("completions=" + array(load.column(COMPLETIONS)));
+        columns.add("failures=" + array(load.column(FAILURES)));
+        columns.add("rejections=" + array(load.column(REJECTIONS)));
+        columns.add("lateWaits=" + array(load.column(LATE_WAITS)));
         return columns.toString();
     }
 

@@ -1,5 +1,6 @@
 package io.swell.shared.recording;
 
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.config.MetricsPusherSettings;
@@ -120,7 +121,7 @@ class LoadSamplerTest {
 
         assertThat(arrivals).isEqualTo(20_000);
         assertThat(running)
-                .isEqualTo(first.read(nanos(now)).runningMicros()
-                        + second.read(nanos(now)).runningMicros());
+                .isEqualTo(first.read(nanos(now)).get(RUNNING_MICROS)
+                        + second.read(nanos(now)).get(RUNNING_MICROS));
     }
 }

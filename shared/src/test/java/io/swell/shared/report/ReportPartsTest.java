@@ -1,5 +1,6 @@
 package io.swell.shared.report;
 
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -125,8 +126,8 @@ class ReportPartsTest {
                     assertThat(part.names()[number - part.firstName()])
                             .isEqualTo(rows.get(number).id().name());
                 }
-                assertThat(columns.runningMicros()[row])
-                        .isEqualTo(rows.get(number).load().runningMicros());
+                assertThat(columns.column(RUNNING_MICROS)[row])
+                        .isEqualTo(rows.get(number).load().get(RUNNING_MICROS));
             }
             assertThat(part.names().length).isLessThanOrEqualTo(columns.rows());
         }

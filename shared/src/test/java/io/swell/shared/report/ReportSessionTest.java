@@ -1,5 +1,8 @@
 package io.swell.shared.report;
 
+import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
@@ -52,8 +55,8 @@ class ReportSessionTest {
         assertThat(report.baseSequence()).isEqualTo(1);
         assertThat(report.names()).isEmpty();
         assertThat(report.load().unpacked().deployment()).containsExactly(0);
-        assertThat(report.load().unpacked().queued()).containsExactly(1);
-        assertThat(report.load().unpacked().queuedMicros()).containsExactly(10_000);
+        assertThat(report.load().unpacked().column(QUEUED)).containsExactly(1);
+        assertThat(report.load().unpacked().column(QUEUED_MICROS)).containsExactly(10_000);
     }
 
     @Test
@@ -70,7 +73,7 @@ class ReportSessionTest {
         first.queued(nanos(1));
         first.failedInQueue(nanos(1));
 
-        assertThat(collect(2).load().unpacked().failures()).containsExactly(1);
+        assertThat(collect(2).load().unpacked().column(FAILURES)).containsExactly(1);
     }
 
     @Test
@@ -97,7 +100,7 @@ class ReportSessionTest {
         // The controller may have received report 2 after all, and would keep counting the request.
         assertThat(next.baseSequence()).isEqualTo(1);
         assertThat(next.load().unpacked().deployment()).containsExactly(0);
-        assertThat(next.load().unpacked().queued()).containsExactly(0);
+        assertThat(next.load().unpacked().column(QUEUED)).containsExactly(0);
     }
 
     @Test

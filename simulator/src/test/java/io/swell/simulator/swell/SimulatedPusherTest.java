@@ -1,5 +1,7 @@
 package io.swell.simulator.swell;
 
+import static io.swell.shared.load.LoadCounters.ARRIVALS;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -109,8 +111,8 @@ class SimulatedPusherTest {
 
         DeploymentLoad held = load.load(DEPLOYMENT);
         assertThat(held.ongoing()).isEqualTo(meter.ongoing());
-        assertThat(held.counters().arrivals()).isEqualTo(meter.read(nanos(202)).arrivals());
+        assertThat(held.counters().arrivals()).isEqualTo(meter.read(nanos(202)).get(ARRIVALS));
         assertThat(held.integralMicros(202_000_000))
-                .isEqualTo(meter.read(nanos(202)).queuedMicros());
+                .isEqualTo(meter.read(nanos(202)).get(QUEUED_MICROS));
     }
 }
