@@ -3,7 +3,7 @@ kind: PodMonitor
 metadata:
   name: swell
   # The Helm chart kube-prometheus-stack scrapes only what has the name of its release in this label.
-  # labels: { release: kube-prometheus-stack }
+  labels: { release: kube-prometheus-stack }
 spec:
   selector:
     matchLabels:
