@@ -1,23 +1,27 @@
 # Alert rules for a Swell cluster, for rule_files in prometheus.yml. Each has its meaning (summary) and what to do about it
-# (description). docs/metrics.md describes the metrics. The rules are for a Prometheus that scrapes a single Swell cluster.
+# (description). docs/metrics.md describes the metrics.
+#
+# Nodes with the same labels cluster, namespace and job count as one Swell cluster; a label may be missing. No "for" is below 2m,
+# so that one failed scrape of one a minute alerts nobody. Test with: promtool test rules alerts-test.yaml
 groups:
   - name: swell
     rules:
+      # Also for a day after all nodes of a cluster have gone, and if no node was ever scraped.
       - alert: SwellNoController
-        expr: absent(swell_controller_term)
-        for: 1m
+        expr: (group by (cluster, namespace, job) (last_over_time(swell_up[1d]) or last_over_time(swell_controller_term[1d])) unless on (cluster, namespace, job) swell_controller_term) or on () absent(swell_controller_term)
+        for: 2m
         labels: { severity: critical }
         annotations:
           summary: No node runs the controller, so nothing is scaled and no lost replica is replaced; requests continue.
           description: Check that a majority of the nodes with the role controller runs, and start those that are missing.
 
       - alert: SwellTwoControllers
-        expr: count(swell_controller_term) > 1
+        expr: count by (cluster, namespace, job) (swell_controller_term) > 1
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: '{{ $value }} nodes run a controller, so there are several clusters where one should be.'
-          description: Give all nodes the same akka.cluster.seed-nodes, and restart those of the smaller cluster.
+          description: Give all nodes the same akka.cluster.seed-nodes, and restart those of the smaller cluster. Clusters that are meant to be separate need different labels in Prometheus.
 
       - alert: SwellDeploymentCannotStart
         expr: swell_deployment_healthy == 0
@@ -28,7 +32,7 @@ groups:
           description: Run "./swell status {{ $labels.deployment }}", which says why, and mend the handler or the configuration.
 
       - alert: SwellPromiseBroken
-        expr: sum by (deployment) (rate(swell_requests_late_total[10m])) / sum by (deployment) (rate(swell_requests_total[10m])) > max by (deployment) (swell_requests_late_allowed_ratio)
+        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[10m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[10m])) > max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio)
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -36,7 +40,7 @@ groups:
           description: Run "./swell explain {{ $labels.deployment }}". If it is at its maximum, raise max-replicas; if it is slow to grow, try a shorter upscale-delay on the live page.
 
       - alert: SwellRequestsFail
-        expr: sum by (deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m])) / sum by (deployment) (rate(swell_requests_total[5m])) > 0.05
+        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -44,7 +48,7 @@ groups:
           description: The label outcome shows the kind of failure. Look at the log of the nodes that run it for handler_failed, and at load and max-replicas for timeout and queue_full.
 
       - alert: SwellUnknownDeployment
-        expr: sum by (instance) (rate(swell_requests_total{deployment="(unknown)"}[5m])) > 0
+        expr: sum by (cluster, namespace, job, instance) (rate(swell_requests_total{deployment="(unknown)"}[5m])) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -69,7 +73,7 @@ groups:
 
       - alert: SwellNodeSilent
         expr: swell_report_age_seconds > 30
-        for: 1m
+        for: 2m
         labels: { severity: warning }
         annotations:
           summary: The controller has had no load report of {{ $labels.node }} for {{ $value | humanizeDuration }}, and removes no replicas that its callers may need.

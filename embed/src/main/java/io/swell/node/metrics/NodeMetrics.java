@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.AskPattern;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.controller.LocalController;
@@ -78,6 +79,9 @@ public final class NodeMetrics implements Extension {
     public void add(MeterRegistry registry) {
         registries.add(registry);
         isCounting = true;
+        count(() -> Gauge.builder("swell.up", () -> 1)
+                .description("1 on every node, so that a cluster without a controller is seen.")
+                .register(registries));
     }
 
     /** Refreshes regularly, for registries that can be read at any time. */

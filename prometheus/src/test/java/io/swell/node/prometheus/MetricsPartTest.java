@@ -44,6 +44,9 @@ import org.junit.jupiter.api.Timeout;
 class MetricsPartTest {
 
     private static final Path ROOT = Path.of("..");
+    /** Prometheus adds them to all metrics of a node. */
+    private static final Set<String> CLUSTER_LABELS = Set.of("cluster", "namespace", "job");
+
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private record Halves() implements RequestHandler<Integer, Integer> {
@@ -142,8 +145,26 @@ class MetricsPartTest {
         List<String> expressions = board.findValuesAsText("expr");
         assertThat(expressions).hasSizeGreaterThan(30).allSatisfy(MetricsPartTest::readsOnlyServedMetrics);
         assertThat(board.findValuesAsText("definition"))
-                .containsExactly("label_values(swell_replicas_target, deployment)");
-        readsOnlyServedMetrics("swell_replicas_target{deployment=\"\"}");
+                .hasSize(4)
+                .map(query -> query.replaceFirst(", \\w+\\)$", ")"))
+                .allSatisfy(MetricsPartTest::readsOnlyServedMetrics);
+    }
+
+    @Test
+    void theDashboardShowsOneClusterAndNeedsOnlyOneScrapeAMinute() throws IOException {
+        JsonNode board = new JsonMapper()
+                .readTree(ROOT.resolve("deploy/grafana/swell.json").toFile());
+
+        assertThat(board.findParents("expr")).isNotEmpty().allSatisfy(query -> {
+            String expression = query.path("expr").asText();
+            assertThat(PromQl.selectors(expression))
+                    .allMatch(selector -> selector.labels().containsAll(CLUSTER_LABELS));
+            if (expression.contains("$__rate_interval")) {
+                assertThat(query.path("interval").asText())
+                        .as("Grafana's minimum step")
+                        .isEqualTo("1m");
+            }
+        });
     }
 
     @Test
@@ -175,7 +196,10 @@ class MetricsPartTest {
         for (PromQl.Selector selector : selectors) {
             List<Sample> samples = samples(selector.metric());
             assertThat(samples).as(selector.metric() + " in " + expression).isNotEmpty();
-            assertThat(samples.get(0).labels().keySet()).as(expression).containsAll(selector.labels());
+            assertThat(selector.labels())
+                    .as(expression)
+                    .allMatch(label -> CLUSTER_LABELS.contains(label)
+                            || samples.get(0).labels().containsKey(label));
         }
     }
 

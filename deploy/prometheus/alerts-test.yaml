@@ -1,0 +1,116 @@
+# Several clusters in one Prometheus, scraped once a minute: promtool test rules alerts-test.yaml
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+
+tests:
+  - name: clusters that differ in any of the three labels may each have a controller
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="live", namespace="shop"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="live", cluster="west"}', values: 1x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+
+  - name: a cluster without a controller is named, also if it never had one or all its nodes have gone
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging"}', values: 1x4 stale }
+      - { series: 'swell_up{job="new"}', values: 1x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SwellNoController", job="staging"}', value: 1 }
+          - { labels: '{alertname="SwellNoController", job="new"}', value: 1 }
+
+  - name: the only cluster loses its controller
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x4 stale }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - { labels: '{alertname="SwellNoController", job="live"}', value: 1 }
+
+  - name: no node was ever scraped
+    interval: 1m
+    input_series: []
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="SwellNoController"}', value: 1 }
+
+  - name: a fail-over that two scrapes see is no alert
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live", instance="a"}', values: 1x4 stale }
+      - { series: 'swell_controller_term{job="live", instance="b"}', values: _x7 2x20 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples: []
+
+  - name: two controllers in one cluster
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging", instance="a"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging", instance="b"}', values: 1x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="SwellTwoControllers", job="staging"}', value: 1 }
+
+  - name: a busy cluster does not hide the late and failed requests of a quiet one
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging"}', values: 1x30 }
+      - { series: 'swell_requests_total{job="live", deployment="shop", outcome="completed"}', values: 0+100000x30 }
+      - { series: 'swell_requests_late_total{job="live", deployment="shop"}', values: 0x30 }
+      - { series: 'swell_requests_late_allowed_ratio{job="live", deployment="shop"}', values: 0.01x30 }
+      - { series: 'swell_requests_total{job="staging", deployment="shop", outcome="completed"}', values: 0+90x30 }
+      - { series: 'swell_requests_total{job="staging", deployment="shop", outcome="timeout"}', values: 0+10x30 }
+      - { series: 'swell_requests_late_total{job="staging", deployment="shop"}', values: 0+10x30 }
+      - { series: 'swell_requests_late_allowed_ratio{job="staging", deployment="shop"}', values: 0.01x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SwellPromiseBroken", job="staging", deployment="shop"}', value: 1 }
+          - { labels: '{alertname="SwellRequestsFail", job="staging", deployment="shop"}', value: 1 }
+
+  - name: the other alerts name their cluster
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_controller_term{job="staging"}', values: 1x30 }
+      - { series: 'swell_replicas_target{job="live", deployment="shop"}', values: 9x30 }
+      - { series: 'swell_replicas_target{job="staging", deployment="shop"}', values: 2x30 }
+      - { series: 'swell_replicas_wanted{job="staging", deployment="shop"}', values: 5x30 }
+      - { series: 'swell_replicas_pending{job="staging", deployment="shop"}', values: 1x30 }
+      - { series: 'swell_deployment_healthy{job="staging", deployment="shop"}', values: 0x30 }
+      - { series: 'swell_requests_total{job="staging", deployment="(unknown)"}', values: 0+1x30 }
+      - { series: 'swell_report_age_seconds{job="staging"}', values: 0+60x30 }
+      - { series: 'swell_controller_lag_seconds{job="staging"}', values: 2x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SwellHeldBack", job="staging", deployment="shop"}', value: 1 }
+          - { labels: '{alertname="SwellNoRoom", job="staging", deployment="shop"}', value: 1 }
+          - { labels: '{alertname="SwellDeploymentCannotStart", job="staging", deployment="shop"}', value: 1 }
+          - { labels: '{alertname="SwellUnknownDeployment", job="staging"}', value: 1 }
+          - { labels: '{alertname="SwellNodeSilent", job="staging"}', value: 1 }
+          - { labels: '{alertname="SwellControllerLags", job="staging"}', value: 1 }
