@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * How long a node takes to leave: its replicas are first replaced on other nodes, and then have their {@code
  * graceful-shutdown-timeout} to finish their requests.
  */
-final class LeavingTime {
+public final class LeavingTime {
 
     /** The phase of Akka's shutdown in which this happens. */
     static final String PHASE_TIMEOUT = "akka.coordinated-shutdown.phases.service-requests-done.timeout";
@@ -55,6 +55,20 @@ final class LeavingTime {
         return ConfigFactory.parseMap(
                 Map.of(PHASE_TIMEOUT, phase(needed(resolved)).toMillis() + "ms"),
                 "derived from swell.replica-host.replacement-timeout and graceful-shutdown-timeout");
+    }
+
+    /** What to change if the configured phase is too short for the replicas; otherwise empty. */
+    public static Optional<String> problem(Config resolved) {
+        String key =
+                resolved.hasPath(PHASE_TIMEOUT) ? PHASE_TIMEOUT : "akka.coordinated-shutdown.default-phase-timeout";
+        Duration given = new LeavingTime(resolved.getDuration(key), resolved).forReplicas;
+        Duration needed = needed(resolved);
+        return given.compareTo(needed) >= 0
+                ? Optional.empty()
+                : Optional.of("when this node leaves, its replicas have "
+                        + given.toSeconds() + " s to finish but may need " + needed.toSeconds() + " s: set "
+                        + PHASE_TIMEOUT + " = "
+                        + phase(needed).plusMillis(999).toSeconds() + "s");
     }
 
     private static Duration phase(Duration forReplicas) {

@@ -1,15 +1,21 @@
 package io.swell.cli.command;
 
+import com.typesafe.config.ConfigException;
+import io.swell.cli.doctor.MessageClasses;
+import io.swell.cli.doctor.NodeSetup;
 import io.swell.cli.text.TextTable;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,8 +39,24 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        table(CheckedFiles.deployments(file, streams.err())).lines().forEach(streams.out()::println);
+        List<DeploymentConfig> deployments = CheckedFiles.deployments(file, streams.err());
+        findings(deployments).forEach(finding -> streams.err().println("note: " + DoctorCommand.oneLine(finding)));
+        table(deployments).lines().forEach(streams.out()::println);
         return ExitCode.OK;
+    }
+
+    /** What {@code doctor} finds on any machine. Not errors, since flags or code may complete the file. */
+    private List<String> findings(List<DeploymentConfig> deployments) {
+        try {
+            NodeSetup setup = NodeSetup.of(ConfigurationFile.read(file).config(), false, Optional.empty());
+            ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            return Stream.concat(
+                            setup.findings().stream(),
+                            MessageClasses.findings(deployments, setup.config(), loader).stream())
+                    .toList();
+        } catch (ConfigException e) {
+            return CheckedFiles.problems(e);
+        }
     }
 
     private static TextTable table(List<DeploymentConfig> deployments) {

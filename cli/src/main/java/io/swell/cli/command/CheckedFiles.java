@@ -85,7 +85,7 @@ final class CheckedFiles {
     }
 
     /** Finds policies and handlers that do not exist. */
-    private static List<String> namingProblems(ConfigurationFile file) {
+    static List<String> namingProblems(ConfigurationFile file) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         List<String> problems = new ArrayList<>();
         problems.addAll(namingProblems(
@@ -122,7 +122,7 @@ final class CheckedFiles {
 
     /** Whether it is a custom class that only the nodes have on their class path: this command cannot judge it. */
     private static boolean isElsewhere(String type) {
-        if (UserClasses.areGiven()) {
+        if (UserClasses.given().isPresent()) {
             return false;
         }
         try {

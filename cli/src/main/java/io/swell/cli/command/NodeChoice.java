@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
 /** Common options of the commands that call a node. */
 final class NodeChoice {
 
+    /** The checked options. */
+    record Given(Optional<URI> url, Optional<Path> config, Optional<String> token) {}
+
     @Option(
             names = "--url",
             paramLabel = "URL",
@@ -56,6 +59,12 @@ final class NodeChoice {
      * @throws BadInput with everything that is wrong
      */
     NodeConnection connect(Flags flags) {
+        Given given = read(flags);
+        return new NodeConnection(given.url().orElseGet(() -> configuredUrl(given.config())), given.token());
+    }
+
+    /** Checks the options as {@link #connect} does, without choosing a node. */
+    Given read(Flags flags) {
         Optional<URI> address = Optional.ofNullable(url).flatMap(NodeChoice::address);
         flags.require(
                 url == null || address.isPresent(),
@@ -65,7 +74,7 @@ final class NodeChoice {
         Optional<Path> file = flags.input("--config", config);
         Optional<Path> token = flags.input("--token-file", tokenFile);
         flags.check();
-        return new NodeConnection(address.orElseGet(() -> configuredUrl(file)), OwnToken.of(token, System.getenv()));
+        return new Given(address, file, OwnToken.of(token, System.getenv()));
     }
 
     /** Sends a request, which is created only if all flags are right, and prints the answer. Returns the exit code. */

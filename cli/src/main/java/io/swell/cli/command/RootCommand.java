@@ -51,6 +51,7 @@ public final class RootCommand implements Runnable {
                 .addSubcommand(new PauseCommand(streams))
                 .addSubcommand(new ResumeCommand(streams))
                 .addSubcommand(new CheckCommand(streams))
+                .addSubcommand(new DoctorCommand(streams))
                 .addSubcommand(new DecideCommand(streams))
                 .addSubcommand(new SimulateCommand(streams))
                 .addSubcommand(new PrepareCommand());

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,9 +51,11 @@ final class UserClasses {
         current.setContextClassLoader(new Loader(places, UserClasses.class.getClassLoader()));
     }
 
-    /** Whether the flag was given: then a class that cannot be found is missing. */
-    static boolean areGiven() {
-        return Thread.currentThread().getContextClassLoader() instanceof Loader;
+    /** The loader of the flag's entries, if it was given: then a class that cannot be found is missing. */
+    static Optional<URLClassLoader> given() {
+        return Thread.currentThread().getContextClassLoader() instanceof Loader loader
+                ? Optional.of(loader)
+                : Optional.empty();
     }
 
     private List<Path> jarsIn(String pattern) {

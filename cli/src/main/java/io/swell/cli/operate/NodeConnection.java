@@ -1,7 +1,10 @@
 package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.node.management.view.DeploymentView;
+import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.ErrorView;
+import io.swell.shared.config.NearestKey;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
@@ -17,6 +20,8 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Sends requests to the HTTP endpoint of a node. */
 public final class NodeConnection {
@@ -26,6 +31,7 @@ public final class NodeConnection {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(40);
 
     private static final int OK = 200;
+    private static final Pattern UNKNOWN_NAME = Pattern.compile("no deployment has the name (\\S+)");
 
     private final URI url;
     private final Optional<String> token;
@@ -54,6 +60,20 @@ public final class NodeConnection {
         }
     }
 
+    /** The present status of all deployments. */
+    public DeploymentsView deployments() throws NotDone {
+        String answer = send("GET", "/deployments", "");
+        try {
+            if (Answers.secondsOld(answer).isPresent()) {
+                throw new NotDone(
+                        "no controller answers: wait for a fail-over, or start a node with the role controller");
+            }
+            return Answers.read(answer, DeploymentsView.class);
+        } catch (JsonProcessingException e) {
+            throw unreadableAnswer();
+        }
+    }
+
     /** The failure for an answer that is not the expected JSON. */
     public NotDone unreadableAnswer() {
         return new NotDone(url + " did not answer as a node of Swell does");
@@ -71,7 +91,26 @@ public final class NodeConnection {
         if (response.statusCode() == OK) {
             return response.body();
         }
-        throw new NotDone(uri + " refused: " + reason(response));
+        String reason = reason(response);
+        throw new NotDone(uri + " refused: " + reason + nearest(reason));
+    }
+
+    /** A hint if the refusal is about a misspelt name of a deployment; otherwise empty. */
+    private String nearest(String refusal) {
+        Matcher named = UNKNOWN_NAME.matcher(refusal);
+        if (!named.matches()) {
+            return "";
+        }
+        try {
+            List<String> names = deployments().deployments().stream()
+                    .map(DeploymentView::name)
+                    .toList();
+            return NearestKey.near(named.group(1), names)
+                    .map(name -> " (nearest: " + name + ")")
+                    .orElse("");
+        } catch (NotDone e) {
+            return ""; // the first refusal is the one to report
+        }
     }
 
     /** Returns the body of the answer whatever its status, since a long call also fails with 200. */

@@ -101,6 +101,23 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void suggestsTheNearestDeployment() {
+        assertThat(CommandRun.of("explain eccho --url", url).err()).endsWith("the name eccho (nearest: echo)\n");
+    }
+
+    @Test
+    void doctorFindsTheRunningNodeByItsFile() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("node.conf"),
+                "swell.deployments { echo {}, ledger {} }, swell.management { enabled = true, port = "
+                        + URI.create(url).getPort() + " }");
+
+        assertThat(CommandRun.of("doctor", file).out())
+                .contains("the file declares ledger, but the cluster does not have it")
+                .doesNotContain("declares echo");
+    }
+
+    @Test
     void scalesPausesAndResumesAndShowsIt() {
         assertThat(swell("scale", "echo", "2", "--for", "30m", "--url", url)).isEqualTo(ExitCode.OK);
         assertThat(out()).isEqualTo("echo: target is 2, by hand for 30m\n");

@@ -31,6 +31,9 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
 
     @Override
     public Started createExtension(ActorSystem<?> system) {
+        if (!system.classicSystem().settings().HasCluster()) {
+            return new Started(); // Swell refuses such a system in one line
+        }
         try {
             SeedNodes.Settings settings =
                     SeedNodes.Settings.of(system.settings().config());

@@ -23,7 +23,8 @@ public final class LateTermination {
         problem(settings.getConfig("akka.remote.artery")).ifPresent(LOG::warn);
     }
 
-    static Optional<String> problem(Config artery) {
+    /** The warning for these settings of Artery; empty if they cause no delay. */
+    public static Optional<String> problem(Config artery) {
         int lanes = artery.getInt("advanced.inbound-lanes");
         String timeout = artery.getString("advanced.death-watch-notification-flush-timeout");
         if (lanes <= 1

@@ -56,7 +56,7 @@ public final class PayloadChannel implements Extension {
     private static final String NAME = "swell-large-messages";
 
     /** Must be in {@code large-message-destinations}, as in {@code swell-node.conf}. */
-    private static final String PATH = "/system/" + NAME;
+    public static final String PATH = "/system/" + NAME;
 
     /** Bytes of a frame for everything but the payload: recipient, class names, field names. */
     private static final long FRAME_OVERHEAD = 4_096;

@@ -1,0 +1,59 @@
+package io.swell.cli.doctor;
+
+import io.swell.node.management.view.DeploymentView;
+import io.swell.node.management.view.DeploymentsView;
+import io.swell.shared.config.DeploymentConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds mistakes in the status of a cluster. */
+public final class RunningCluster {
+
+    /** The controller reports a handler that blocks only in the reason of its decision. */
+    private static final Pattern BLOCKING = Pattern.compile("blocks its replica for \\d+ ms per request");
+
+    private RunningCluster() {}
+
+    /** The findings, which include declared deployments that the cluster lacks. */
+    public static List<String> findings(DeploymentsView status, List<DeploymentConfig> declared) {
+        List<String> findings = new ArrayList<>();
+        for (DeploymentView deployment : status.deployments()) {
+            health(deployment).ifPresent(findings::add);
+            Matcher blocking = BLOCKING.matcher(deployment.reason());
+            if (blocking.find()) {
+                findings.add("the handler of " + deployment.name() + " " + blocking.group()
+                        + ": return CompletableFuture.supplyAsync(…, replica.executor())");
+            }
+        }
+        status.differingNodes()
+                .forEach(
+                        node -> findings.add(
+                                node
+                                        + " declares other deployments than the controller's node, and its log names the keys: give all nodes the same file"));
+        Set<String> running =
+                status.deployments().stream().map(DeploymentView::name).collect(Collectors.toSet());
+        declared.stream()
+                .filter(deployment -> !running.contains(deployment.id().name()))
+                .forEach(
+                        deployment -> findings.add(
+                                "the file declares " + deployment.id()
+                                        + ", but the cluster does not have it: run swell apply, or restart the controller nodes with this file"));
+        return findings;
+    }
+
+    private static Optional<String> health(DeploymentView deployment) {
+        if (deployment.health().equals(DeploymentView.HEALTHY)) {
+            return Optional.empty();
+        }
+        String cure = deployment.detail().contains("on no host")
+                ? "add nodes with the role replica, or lower its resources"
+                : "correct its code or configuration; the nodes' logs have the first failure";
+        return Optional.of(
+                deployment.name() + " is " + deployment.health() + " (" + deployment.detail() + "): " + cure);
+    }
+}

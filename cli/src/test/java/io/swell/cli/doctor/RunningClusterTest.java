@@ -1,0 +1,29 @@
+package io.swell.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.swell.node.management.view.DeploymentsView;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunningClusterTest {
+
+    @Test
+    void findsBlockingHandlersMissingRoomAndDifferingNodes() throws IOException {
+        String status =
+                """
+                {"differingNodes": ["node2:25520"], "deployments": [
+                  {"name": "cart", "health": "healthy", "reason": "holds 1"},
+                  {"name": "mail", "health": "healthy", "reason": "limited by the handler, which blocks its replica for 70 ms per request"},
+                  {"name": "rank", "health": "degraded", "reason": "holds 3", "detail": "2 replicas fit on no host"}]}
+                """;
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("mail", "70 ms", "replica.executor()"),
+                        line -> assertThat(line).contains("rank is degraded", "add nodes"),
+                        line -> assertThat(line).contains("node2:25520", "the same file"));
+    }
+}
