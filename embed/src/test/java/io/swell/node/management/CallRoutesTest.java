@@ -62,11 +62,12 @@ class CallRoutesTest {
 
     private static final String DEPLOYMENTS =
             """
-            swell.deployment-defaults { resources.cpu = 0.1, max-ongoing-requests = 20, autoscaling { min-replicas = 0, initial-replicas = 0 } }
+            swell.deployment-defaults { resources.cpu = 0.1, max-ongoing-requests = 20 }
             swell.deployments {
               count.handler = "io.swell.node.management.CallRoutesTest$Counter"
               jobs.handler = "io.swell.node.management.CallRoutesTest$Jobs"
-              lambda {}
+              count.autoscaling.min-replicas = 0
+              lambda.autoscaling.min-replicas = 0
             }
             """;
 
