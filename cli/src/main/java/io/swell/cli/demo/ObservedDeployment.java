@@ -3,6 +3,7 @@ package io.swell.cli.demo;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -37,8 +38,8 @@ final class ObservedDeployment {
         for (DecisionStatus decision : unseen(status.decisions())) {
             latest = decision;
             if (decision.after() != decision.before()) {
-                events.add(new ScaleEvent(
-                        deployment, decision.at(), decision.before(), decision.after(), decision.sentence()));
+                String cause = decision.explanation().map(Explanation::cause).orElse(decision.sentence());
+                events.add(new ScaleEvent(deployment, decision.at(), decision.before(), decision.after(), cause));
             }
         }
         scaleUps += (int) events.stream().filter(ScaleEvent::isUp).count();

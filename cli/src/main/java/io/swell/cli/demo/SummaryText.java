@@ -62,7 +62,7 @@ final class SummaryText {
                 event.deployment(),
                 event.before(),
                 event.after(),
-                event.reason().replaceFirst("^scaled \\d+ → \\d+: ", ""));
+                event.reason());
     }
 
     private static String messages(DemoSummary summary) {

@@ -7,6 +7,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.testsupport.RecordBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -17,43 +18,37 @@ import org.junit.jupiter.api.Test;
 
 class DemoDisplayTest {
 
-    private static final DeploymentStatus CHECKOUT = new DeploymentStatus(
-            new DeploymentId("checkout"),
-            4,
-            12,
-            4.04,
-            4,
-            1,
-            3,
-            2,
-            0,
-            List.of("127.0.0.1:25521", "127.0.0.1:25522"),
-            Availability.DEPLOYED,
-            "",
-            "ongoing-requests",
-            Optional.empty(),
-            "12 ongoing want 4.0",
-            List.of(new DecisionStatus(1, 2, 1, 2, "old"), new DecisionStatus(2, 4, 2, 4, "older")));
+    private static final DeploymentStatus CHECKOUT = RecordBuilder.of(DeploymentStatus.class)
+            .with("deployment", new DeploymentId("checkout"))
+            .with("queued", 4)
+            .with("ongoing", 12)
+            .with("desired", 4.04)
+            .with("target", 4)
+            .with("starting", 1)
+            .with("running", 3)
+            .with("draining", 2)
+            .with("hosts", List.of("127.0.0.1:25521", "127.0.0.1:25522"))
+            .with("health", Availability.DEPLOYED)
+            .with("policy", "ongoing-requests")
+            .with("reason", "12 ongoing want 4.0")
+            .with(
+                    "decisions",
+                    List.of(
+                            new DecisionStatus(1, 2, 1, 2, "old", Optional.empty()),
+                            new DecisionStatus(2, 4, 2, 4, "older", Optional.empty())))
+            .build();
 
     private static final DeploymentStatus REPORTS = Statuses.running("reports", 0, List.of());
 
-    private static final DeploymentStatus BROKEN = new DeploymentStatus(
-            new DeploymentId("broken"),
-            0,
-            0,
-            Double.NaN,
-            1,
-            0,
-            0,
-            0,
-            1,
-            List.of(),
-            Availability.UNHEALTHY,
-            "no such class",
-            "ongoing-requests",
-            Optional.empty(),
-            "",
-            List.of());
+    private static final DeploymentStatus BROKEN = RecordBuilder.of(DeploymentStatus.class)
+            .with("deployment", new DeploymentId("broken"))
+            .with("desired", Double.NaN)
+            .with("target", 1)
+            .with("pending", 1)
+            .with("health", Availability.UNHEALTHY)
+            .with("detail", "no such class")
+            .with("policy", "ongoing-requests")
+            .build();
 
     private static final ScaleEvent EVENT =
             new ScaleEvent(new DeploymentId("checkout"), 1_021_000, 2, 4, "12 ongoing want 4.0");
@@ -96,23 +91,16 @@ class DemoDisplayTest {
     @Test
     void showsAProblemInsteadOfTheLastReason() {
         assertThat(StatusTable.reason(BROKEN)).isEqualTo("UNHEALTHY: no such class");
-        DeploymentStatus pending = new DeploymentStatus(
-                new DeploymentId("big"),
-                0,
-                0,
-                1,
-                3,
-                0,
-                1,
-                0,
-                2,
-                List.of(),
-                Availability.DEPLOYED,
-                "",
-                "ongoing-requests",
-                Optional.empty(),
-                "holds 3",
-                List.of());
+        DeploymentStatus pending = RecordBuilder.of(DeploymentStatus.class)
+                .with("deployment", new DeploymentId("big"))
+                .with("desired", 1)
+                .with("target", 3)
+                .with("running", 1)
+                .with("pending", 2)
+                .with("health", Availability.DEPLOYED)
+                .with("policy", "ongoing-requests")
+                .with("reason", "holds 3")
+                .build();
         assertThat(StatusTable.reason(pending)).isEqualTo("2 fit on no host; holds 3");
     }
 

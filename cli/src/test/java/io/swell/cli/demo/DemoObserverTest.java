@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.cli.demo.DemoSummary.DeploymentSummary;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DemoObserverTest {
@@ -42,7 +43,7 @@ class DemoObserverTest {
 
     @Test
     void aDecisionThatKeepsTheTargetIsNoScaleEvent() {
-        observer.observe(Statuses.of(running("a", 2, ONE, new DecisionStatus(10, 3, 2, 2, "waits"))));
+        observer.observe(Statuses.of(running("a", 2, ONE, new DecisionStatus(10, 3, 2, 2, "waits", Optional.empty()))));
 
         assertThat(observer.events()).isEmpty();
         assertThat(only().scaleUps()).isZero();

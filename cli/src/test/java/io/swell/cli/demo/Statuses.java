@@ -8,6 +8,7 @@ import io.swell.shared.protocol.ClusterStatus.MessageCounts;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.Term;
+import io.swell.testsupport.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,27 +43,20 @@ final class Statuses {
     }
 
     static DecisionStatus decision(long at, int before, int after) {
-        return new DecisionStatus(at, after, before, after, "wants " + after);
+        return new DecisionStatus(at, after, before, after, "wants " + after, Optional.empty());
     }
 
     /** A deployment that has {@code running} replicas on {@code hosts} and no load. */
     static DeploymentStatus running(String name, int running, List<String> hosts, DecisionStatus... decisions) {
-        return new DeploymentStatus(
-                new DeploymentId(name),
-                0,
-                0,
-                Double.NaN,
-                running,
-                0,
-                running,
-                0,
-                0,
-                hosts,
-                Availability.DEPLOYED,
-                "",
-                "ongoing-requests",
-                Optional.empty(),
-                "",
-                List.of(decisions));
+        return RecordBuilder.of(DeploymentStatus.class)
+                .with("deployment", new DeploymentId(name))
+                .with("desired", Double.NaN)
+                .with("target", running)
+                .with("running", running)
+                .with("hosts", hosts)
+                .with("health", Availability.DEPLOYED)
+                .with("policy", "ongoing-requests")
+                .with("decisions", List.of(decisions))
+                .build();
     }
 }

@@ -10,6 +10,7 @@ import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Applied;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.testsupport.RecordBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,21 +95,15 @@ class ApplyWaitTest {
     }
 
     private static String state(long version) {
-        DeploymentView healthy = new DeploymentView(
-                "echo",
-                "adaptive",
-                DeploymentView.HEALTHY,
-                "",
-                0,
-                0,
-                null,
-                1,
-                new Observed(1, 0, 0, 0),
-                List.of(),
-                null,
-                "holds 1",
-                List.of(),
-                new Applied(version, "2026-12-01T12:00:00Z", "none", ""));
+        DeploymentView healthy = RecordBuilder.of(DeploymentView.class)
+                .with("name", "echo")
+                .with("policy", "adaptive")
+                .with("health", DeploymentView.HEALTHY)
+                .with("target", 1)
+                .with("observed", new Observed(1, 0, 0, 0))
+                .with("reason", "holds 1")
+                .with("applied", new Applied(version, "2026-12-01T12:00:00Z", "none", ""))
+                .build();
         try {
             return Answers.write(new DeploymentsView(List.of(healthy), List.of()));
         } catch (IOException e) {

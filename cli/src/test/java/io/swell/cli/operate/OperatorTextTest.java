@@ -13,6 +13,8 @@ import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.OrderView;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
+import io.swell.testsupport.RecordBuilder;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -26,23 +28,37 @@ class OperatorTextTest {
     private static final DeploymentId ECHO = new DeploymentId("echo");
     private static final JsonMapper JSON = new JsonMapper();
 
-    private static final DeploymentView PAUSED = new DeploymentView(
-            "echo",
-            "ongoing-requests",
-            "healthy",
-            "",
-            12,
-            4,
-            4.04,
-            4,
-            new Observed(3, 1, 2, 0),
-            List.of("10.0.0.1:25520", "10.0.0.2:25520"),
-            new Order(Order.PAUSED, 4, "2026-12-01T14:30:00.123Z"),
-            "holds 4: paused by hand",
-            List.of(
-                    new Decision("2026-12-01T13:00:00Z", 1.0, 0, 1, "scaled 0 → 1: 1 ongoing and no replica runs"),
-                    new Decision("2026-12-01T13:59:59.999Z", null, 1, 4, "scaled 1 → 4: because")),
-            new Applied(3, "2026-12-01T12:00:00Z", "none", ""));
+    private static final DeploymentView PAUSED = RecordBuilder.of(DeploymentView.class)
+            .with("name", "echo")
+            .with("policy", "ongoing-requests")
+            .with("health", "healthy")
+            .with("ongoing", 12)
+            .with("queued", 4)
+            .with("desired", 4.04)
+            .with("target", 4)
+            .with("observed", new Observed(3, 1, 2, 0))
+            .with("hosts", List.of("10.0.0.1:25520", "10.0.0.2:25520"))
+            .with("order", new Order(Order.PAUSED, 4, "2026-12-01T14:30:00.123Z"))
+            .with("reason", "holds 4: paused by hand")
+            .with(
+                    "decisions",
+                    List.of(
+                            new Decision(
+                                    "2026-12-01T13:00:00Z",
+                                    1.0,
+                                    0,
+                                    1,
+                                    "scaled 0 → 1: 1 ongoing and no replica runs",
+                                    Explanation.unknown("")),
+                            new Decision(
+                                    "2026-12-01T13:59:59.999Z",
+                                    null,
+                                    1,
+                                    4,
+                                    "scaled 1 → 4: because",
+                                    Explanation.unknown(""))))
+            .with("applied", new Applied(3, "2026-12-01T12:00:00Z", "none", ""))
+            .build();
 
     private static final DeploymentView BROKEN = deployment("broken", "unhealthy", "no such class", 1, null);
     private static final DeploymentView LARGE = deployment(
@@ -54,21 +70,16 @@ class OperatorTextTest {
 
     private static DeploymentView deployment(
             String name, String health, String detail, int pending, @Nullable Order order) {
-        return new DeploymentView(
-                name,
-                "adaptive",
-                health,
-                detail,
-                0,
-                0,
-                null,
-                pending,
-                new Observed(0, 0, 0, pending),
-                List.of(),
-                order,
-                "holds " + pending,
-                List.of(),
-                null);
+        return RecordBuilder.of(DeploymentView.class)
+                .with("name", name)
+                .with("policy", "adaptive")
+                .with("health", health)
+                .with("detail", detail)
+                .with("target", pending)
+                .with("observed", new Observed(0, 0, 0, pending))
+                .with("order", order)
+                .with("reason", "holds " + pending)
+                .build();
     }
 
     @Test
@@ -115,21 +126,15 @@ class OperatorTextTest {
     }
 
     private static DeploymentView with(Applied applied) {
-        return new DeploymentView(
-                "echo",
-                "adaptive",
-                "healthy",
-                "",
-                0,
-                0,
-                null,
-                1,
-                new Observed(1, 0, 0, 0),
-                List.of(),
-                null,
-                "holds 1",
-                List.of(),
-                applied);
+        return RecordBuilder.of(DeploymentView.class)
+                .with("name", "echo")
+                .with("policy", "adaptive")
+                .with("health", "healthy")
+                .with("target", 1)
+                .with("observed", new Observed(1, 0, 0, 0))
+                .with("reason", "holds 1")
+                .with("applied", applied)
+                .build();
     }
 
     @Test

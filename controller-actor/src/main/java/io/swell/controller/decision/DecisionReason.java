@@ -1,5 +1,7 @@
 package io.swell.controller.decision;
 
+import java.util.Locale;
+
 /** The rule that decided in the end. */
 public enum DecisionReason {
     /** The target becomes what is wanted: nothing is against it, or its delay is over. */
@@ -51,5 +53,10 @@ public enum DecisionReason {
     /** A budget has not even room for all minimums. */
     MINIMUMS_BEYOND_BUDGET,
     /** A budget has room again. */
-    BUDGET_HAS_ROOM
+    BUDGET_HAS_ROOM;
+
+    /** Its name in the status and in metrics. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

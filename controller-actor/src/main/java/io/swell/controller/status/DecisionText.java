@@ -9,6 +9,7 @@ import io.swell.controller.decision.Decision.Load;
 import io.swell.controller.decision.Decision.Overridden;
 import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.DecisionReason;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,24 +23,41 @@ public final class DecisionText {
     private final Decision decision;
     private final Basis basis;
 
+    /** Whether names of settings in brackets are left out, and the reasons of what an operator has overridden. */
+    private final boolean isShort;
+
     /** @param basis of the last decision, also for one that it overrides: only this basis has the policy's explanation */
-    private DecisionText(Decision decision, Basis basis) {
+    private DecisionText(Decision decision, Basis basis, boolean isShort) {
         this.decision = decision;
         this.basis = basis;
+        this.isShort = isShort;
     }
 
     /** The decision as a sentence. */
     public static String of(Decision decision) {
-        return new DecisionText(decision, decision.basis()).sentence();
+        return past(decision).sentence();
     }
 
-    private String sentence() {
+    static Explanation past(Decision decision) {
+        DecisionText text = new DecisionText(decision, decision.basis(), false);
+        return new Explanation(decision.reason().code(), text.headline(), text.cause(), "");
+    }
+
+    /**
+     * The present decision in parts.
+     *
+     * @param limit what else limits the deployment now; may be empty
+     */
+    public static Explanation present(Decision decision, String limit) {
+        Explanation parts = past(decision);
+        String more = limit.isEmpty() ? "" : "; " + limit;
+        String summary = new DecisionText(decision, decision.basis(), true).cause();
+        return new Explanation(parts.code(), parts.headline(), parts.cause() + more, summary + more);
+    }
+
+    private String cause() {
         Overridden overridden = decision.overridden();
-        return headline() + ": "
-                + (overridden == null
-                        ? because()
-                        : by(overridden) + new DecisionText(overridden.decision(), basis).because())
-                + coverage();
+        return overridden == null ? because() + coverage() : by(overridden);
     }
 
     /** The budget, order or setting that overrode the decision. */
@@ -47,13 +65,14 @@ public final class DecisionText {
         String budget = "budget " + overridden.budget() + " has room for ";
         String some =
                 budget + decision.target() + " of " + overridden.decision().target();
+        String rest = new DecisionText(overridden.decision(), basis, isShort).because() + coverage();
         return switch (decision.reason()) {
-            case CUT_BY_BUDGET -> some + "; ";
-            case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; ";
-            case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; ";
+            case CUT_BY_BUDGET -> some + "; " + rest;
+            case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
+            case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
             default ->
                 because() + remaining(overridden.remainingMicros()) + "; otherwise it would "
-                        + wouldDo(overridden.decision()) + ": ";
+                        + wouldDo(overridden.decision()) + (isShort ? "" : ": " + rest);
         };
     }
 
@@ -165,7 +184,7 @@ public final class DecisionText {
 
     private String how() {
         return basis.config().policy().equals(OngoingRequestsPolicy.NAME)
-                ? " at " + number(basis.config().targetOngoingRequests()) + " each (target-ongoing-requests)"
+                ? " at " + number(basis.config().targetOngoingRequests()) + " each" + setting("target-ongoing-requests")
                 : " by policy " + basis.config().policy();
     }
 
@@ -203,9 +222,13 @@ public final class DecisionText {
 
     private String delayKey(boolean isMore) {
         if (isMore) {
-            return " (upscale-delay)";
+            return setting("upscale-delay");
         }
-        return decision.before() == 1 ? " (downscale-to-zero-delay)" : " (downscale-delay)";
+        return decision.before() == 1 ? setting("downscale-to-zero-delay") : setting("downscale-delay");
+    }
+
+    private String setting(String key) {
+        return isShort ? "" : " (" + key + ")";
     }
 
     private String stopover() {
@@ -214,7 +237,7 @@ public final class DecisionText {
         }
         return decision.target() == 1
                 ? "; the last replica waits for downscale-to-zero-delay"
-                : "; up to " + decision.target() + " were needed in that time (downscale-to-recent-peak)";
+                : "; up to " + decision.target() + " were needed in that time" + setting("downscale-to-recent-peak");
     }
 
     private String coldStart() {

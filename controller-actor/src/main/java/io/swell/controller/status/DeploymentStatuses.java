@@ -13,6 +13,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.util.List;
@@ -51,6 +52,7 @@ final class DeploymentStatuses {
                 ? ""
                 : "none of the last " + load.failuresInARow() + " requests succeeded";
         Decision latest = autoscaler.explain(config.id(), nowMicros);
+        Explanation why = DecisionText.present(latest, view.limit());
         return new DeploymentStatus(
                 config.id(),
                 load.queued(),
@@ -66,10 +68,11 @@ final class DeploymentStatuses {
                 joined(trouble, nothingWorks, view.detail()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
-                joined(DecisionText.of(latest), view.limit()),
+                why.sentence(),
                 newest(decisions, scaler.history()),
                 view.health() == DeploymentHealth.DEGRADED || !nothingWorks.isEmpty(),
-                specs.applied(config.id()));
+                specs.applied(config.id()),
+                Optional.of(why));
     }
 
     private static String joined(String... sentences) {
@@ -87,12 +90,14 @@ final class DeploymentStatuses {
     }
 
     private DecisionStatus decision(Decision decision) {
+        Explanation why = DecisionText.past(decision);
         return new DecisionStatus(
                 (wallOffsetMicros + decision.atMicros()) / 1_000,
                 decision.desired(),
                 decision.before(),
                 decision.target(),
-                DecisionText.of(decision));
+                why.sentence(),
+                Optional.of(why));
     }
 
     private static Optional<OrderStatus> order(@Nullable ScalingOrder order) {

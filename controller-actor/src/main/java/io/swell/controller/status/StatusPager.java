@@ -3,10 +3,12 @@ package io.swell.controller.status;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
 import io.swell.shared.protocol.StatusPage.Cursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Fills one page of a status with the entries after a cursor, as far as they fit a frame of Artery (256 KiB). */
@@ -17,6 +19,7 @@ final class StatusPager {
 
     private static final int BYTES_PER_DEPLOYMENT = 370;
     private static final int BYTES_PER_DECISION = 70;
+    private static final int BYTES_PER_EXPLANATION = 100;
     private static final int BYTES_PER_PROCESS = 70;
     private static final int BYTES_PER_HOST = 3;
 
@@ -108,7 +111,11 @@ final class StatusPager {
         for (String host : status.hosts()) {
             sum += BYTES_PER_HOST + utf8(host);
         }
-        return sum + utf8(status.policy()) + utf8(status.reason()) + bytesOfDecisions(status);
+        return sum
+                + utf8(status.policy())
+                + utf8(status.reason())
+                + bytes(status.explanation())
+                + bytesOfDecisions(status);
     }
 
     private static int bytesOfDecisions(DeploymentStatus status) {
@@ -116,7 +123,13 @@ final class StatusPager {
     }
 
     private static int bytes(DecisionStatus decision) {
-        return BYTES_PER_DECISION + utf8(decision.sentence());
+        return BYTES_PER_DECISION + utf8(decision.sentence()) + bytes(decision.explanation());
+    }
+
+    private static int bytes(Optional<Explanation> explanation) {
+        return explanation
+                .map(it -> BYTES_PER_EXPLANATION + utf8(it.cause()) + utf8(it.summary()))
+                .orElse(0);
     }
 
     private static int utf8(String text) {

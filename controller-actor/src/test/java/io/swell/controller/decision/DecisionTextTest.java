@@ -1,9 +1,12 @@
 package io.swell.controller.decision;
 
 import static io.swell.controller.decision.Declared.deployment;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;
+import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AggregationFunction;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import org.junit.jupiter.api.Test;
 
 class DecisionTextTest {
@@ -166,5 +169,33 @@ class DecisionTextTest {
                 .demand(20)
                 .holds(3)
                 .says("holds 3: a fixed number (replicas = 3)");
+    }
+
+    @Test
+    void theSummaryNamesNoSettingsInBrackets() {
+        Decision decision =
+                Timeline.of(Declared.deployment().config()).at(0).demand(8).decide();
+
+        assertThat(DecisionText.present(decision, "slow"))
+                .isEqualTo(
+                        new Explanation(
+                                "waits_for_upscale_delay",
+                                "holds 1",
+                                "8 requests on average over 30 s need 4 replicas at 2 each (target-ongoing-requests); waits 30 s before adding, 0 s so far (upscale-delay); slow",
+                                "8 requests on average over 30 s need 4 replicas at 2 each; waits 30 s before adding, 0 s so far; slow"));
+    }
+
+    @Test
+    void theSummaryOfAManualOrderEndsWithWhatWouldHappenOtherwise() {
+        ScalingOrder order = new ScalingOrder(ScalingOrder.Kind.SCALE, 7, ScalingOrder.UNLIMITED);
+        Decision decision = Timeline.of(Declared.deployment().config())
+                .ordered(order)
+                .demand(2)
+                .decide();
+
+        assertThat(DecisionText.present(decision, ""))
+                .returns("scaled_by_hand", Explanation::code)
+                .returns("scaled 1 → 7", Explanation::headline)
+                .returns("scaled by hand; otherwise it would hold 1", Explanation::summary);
     }
 }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -193,11 +192,7 @@ final class ClusterMeters {
     private Counter decisions(Cause cause) {
         return Counter.builder("swell.decisions")
                 .description("Changes of a deployment's target.")
-                .tags(
-                        "reason",
-                        cause.reason().name().toLowerCase(Locale.ROOT),
-                        "direction",
-                        cause.isUp() ? "up" : "down")
+                .tags("reason", cause.reason().code(), "direction", cause.isUp() ? "up" : "down")
                 .register(registry);
     }
 }

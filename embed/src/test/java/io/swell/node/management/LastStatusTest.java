@@ -6,6 +6,7 @@ import io.swell.node.management.ManagedNode.Answer;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.testsupport.RecordBuilder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -67,22 +68,9 @@ class LastStatusTest {
     }
 
     private static DeploymentStatus idle(DeploymentId name) {
-        return new DeploymentStatus(
-                name,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                List.of(),
-                Availability.DEPLOYED,
-                "",
-                "",
-                Optional.empty(),
-                "",
-                List.of());
+        return RecordBuilder.of(DeploymentStatus.class)
+                .with("deployment", name)
+                .with("health", Availability.DEPLOYED)
+                .build();
     }
 }

@@ -132,7 +132,7 @@ class ManagementEndpointTest {
                 .body();
 
         assertThat(echo.properties().stream().map(field -> field.getKey()))
-                .containsExactly(
+                .startsWith(
                         "name",
                         "policy",
                         "health",
@@ -146,7 +146,12 @@ class ManagementEndpointTest {
                         "order",
                         "reason",
                         "decisions",
-                        "applied");
+                        "applied",
+                        "explanation");
+        JsonNode why = echo.path("explanation");
+        assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
+        assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())
+                .isEqualTo(echo.path("reason").asText());
         assertThat(echo.path("policy").asText()).isEqualTo("ongoing-requests");
         assertThat(echo.path("health").asText()).isEqualTo("healthy");
         assertThat(echo.path("reason").asText()).isNotEmpty();

@@ -2,7 +2,7 @@
 
 import { ChartStack } from "./charts.js";
 import { fill, h, say } from "./dom.js";
-import { because, count, duration, isByHand, moment, number, plural } from "./format.js";
+import { count, duration, moment, number, plural, unbroken } from "./format.js";
 import { playedAt, targets, thinned, waitsAt, withoutZeros } from "./history.js";
 import { orders } from "./orders.js";
 import { requests } from "./requests.js";
@@ -13,6 +13,9 @@ import { whatIf } from "./what-if.js";
 
 /** Decisions shown at first: as many as a screen has room for. */
 const FEW = 6;
+
+/** Codes of decisions that an operator ordered. */
+const BY_HAND = ["paused", "scaled_by_hand"];
 
 const RANGES = { "5 min": 300, "15 min": 900, "1 hour": 3600 };
 
@@ -222,7 +225,7 @@ export function deployment(name) {
       return;
     }
     const latestFirst = [...status.decisions].reverse();
-    const short = latestFirst.filter((decision) => isChange(decision) || isByHand(decision.sentence)).slice(0, FEW);
+    const short = latestFirst.filter((decision) => isChange(decision) || BY_HAND.includes(decision.explanation.code)).slice(0, FEW);
     more.hidden = latestFirst.length === short.length;
     say(more, isLong ? "Show changes only" : `Show all ${latestFirst.length}, with those that changed nothing`);
     const drawn = JSON.stringify([status.decisions, isLong, chosen]);
@@ -243,7 +246,7 @@ export function deployment(name) {
             { "aria-pressed": decision.at === chosen, onclick: () => choose(decision.at) },
             h("time", { datetime: decision.at }, moment(decision.at)),
             h("strong", {}, headline(decision.before, decision.after)),
-            h("span", {}, because(decision.sentence)),
+            h("span", {}, unbroken(decision.explanation.cause)),
             decision.at === chosen && h("dl", {}, ...numbers(decision).flatMap(([term, value]) => [h("dt", {}, term), h("dd", {}, value)])),
           ),
         ),
@@ -290,7 +293,7 @@ export function deployment(name) {
     say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · policy ${status.policy}`);
     const isShort = status.observed.running < status.target;
     say(outcome, isShort ? `Should have ${plural(status.target, "replica")}, has ${count(status.observed.running)}. ` : `Holds ${plural(status.target, "replica")}. `);
-    say(reason, sentence(because(status.reason)));
+    say(reason, sentence(unbroken(status.explanation.cause)));
     change.hidden = !status.applied;
     say(change, status.applied ? applied(status.applied) : "");
     document.title = name + " · Swell";

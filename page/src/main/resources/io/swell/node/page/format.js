@@ -71,30 +71,10 @@ export function plural(count, one, many = one + "s") {
 }
 
 /**
- * The sentence of a decision without its headline, which is shown separately. Numbers and their units stay on one line.
+ * Keeps numbers and their units on one line.
  *
- * @param {string} sentence
+ * @param {string} text
  */
-export function because(sentence) {
-  return sentence.replace(/^(scaled \d+ → \d+|holds \d+): /, "").replace(/(\d) (?=(ms|s|min|h)\b)/g, "$1\u00a0");
-}
-
-/**
- * The same for a list: without names of settings, and without the end of a clause about the alternative.
- *
- * @param {string} sentence
- */
-export function inShort(sentence) {
-  return because(sentence)
-    .replace(/ \([a-z]+(-[a-z]+)+\)/g, "")
-    .replace(/(; otherwise it would [^:]*):.*/, "$1");
-}
-
-/**
- * Whether a decision came of an operator's order.
- *
- * @param {string} sentence
- */
-export function isByHand(sentence) {
-  return /^(paused|scaled) by hand/.test(because(sentence));
+export function unbroken(text) {
+  return text.replace(/(\d) (?=(ms|s|min|h)\b)/g, "$1\u00a0");
 }

@@ -1,7 +1,7 @@
 // All deployments: a few numbers, then a row each. What needs attention comes first.
 
 import { fill, h, say } from "./dom.js";
-import { count, duration, inShort, number, percent, plural } from "./format.js";
+import { count, duration, number, percent, plural, unbroken } from "./format.js";
 import { ask } from "./live.js";
 import { draw, sparkline } from "./sparkline.js";
 
@@ -378,7 +378,7 @@ function cells(name) {
     say(late, percent(row.late));
     late.classList.toggle("bad", row.state === "late" && (row.late ?? 0) > 0.01);
     say(replicas, `${count(row.replicas.running)} / ${count(row.target)}`);
-    say(why, inShort(row.why));
+    say(why, unbroken(row.summary));
     why.title = row.why;
   }
   return { elements: [title, past, rate, ongoing, late, replicas, why], svg, show };

@@ -27,6 +27,7 @@
  * @property {number | null} late share of requests that waited too long or failed
  * @property {Order | null} order
  * @property {string} why
+ * @property {string} summary the same in short
  */
 
 /**
@@ -76,7 +77,9 @@
 
 /** @typedef {{name: string, load: (number | null)[], capacity: (number | null)[]}} Line */
 
-/** @typedef {{at: string, desired: number | null, before: number, after: number, sentence: string}} Decision */
+/** @typedef {{at: string, desired: number | null, before: number, after: number, explanation: Explanation}} Decision */
+
+/** @typedef {{code: string, headline: string, cause: string, summary: string}} Explanation */
 
 /**
  * @typedef {object} Applied the latest configuration that an operator applied
@@ -99,7 +102,7 @@
  * @property {Replicas} observed
  * @property {string[]} hosts
  * @property {Order | null} order
- * @property {string} reason
+ * @property {Explanation} explanation
  * @property {Decision[]} decisions
  */
 
@@ -121,7 +124,7 @@
  * @property {Column} draining
  */
 
-/** @typedef {{slots: number, promisedWait: number | null, autoscaling: Record<string, string>}} Settings */
+/** @typedef {{slots: number, promisedWait: number | null, autoscaling: Record<string, string>, policies: string[]}} Settings */
 
 /**
  * @typedef {object} Run the result of one configuration

@@ -4,8 +4,6 @@ import { fill, h, say } from "./dom.js";
 import { count, duration, percent } from "./format.js";
 import { ask } from "./live.js";
 
-const POLICIES = ["ongoing-requests", "adaptive", "panic-window", "target-tracking"];
-
 /** Smaller differences are shown as none. */
 const NOTHING = 0.0005;
 
@@ -18,7 +16,7 @@ export function whatIf(name, drawn) {
   let present = {};
   const keys = h("select", { "aria-label": "Setting", onchange: () => edit() });
   const value = h("input", { "aria-label": "Value", required: true, size: 8, autocomplete: "off" });
-  const policy = h("select", { "aria-label": "Policy", hidden: true }, ...POLICIES.map((each) => h("option", {}, each)));
+  const policy = h("select", { "aria-label": "Policy", hidden: true });
   const was = h("span", { class: "was" });
   const play = h("button", { class: "main" }, "Play it again");
   const problem = h("p", { class: "problem", role: "alert" });
@@ -38,7 +36,7 @@ export function whatIf(name, drawn) {
     value.disabled = isPolicy;
     policy.hidden = !isPolicy;
     value.value = proposal(keys.value, now);
-    policy.value = POLICIES.find((each) => each !== now) ?? POLICIES[0];
+    policy.value = [...policy.options].find((each) => each.value !== now)?.value ?? now;
     tellPresent();
   }
 
@@ -73,6 +71,7 @@ export function whatIf(name, drawn) {
       tellPresent(); // another configuration may have been applied
     } else if (settings) {
       fill(keys, ...Object.keys(present).map((key) => h("option", {}, key)));
+      fill(policy, ...settings.policies.map((each) => h("option", {}, each)));
       keys.value = "upscale-delay";
       edit();
     }

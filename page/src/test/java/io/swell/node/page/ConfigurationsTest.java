@@ -14,6 +14,7 @@ import io.swell.shared.protocol.ConfigurationAnswer;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.GetConfiguration;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.testsupport.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,24 +54,10 @@ class ConfigurationsTest {
     }
 
     private static DeploymentStatus applied() {
-        return new DeploymentStatus(
-                ECHO,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                List.of(),
-                Availability.DEPLOYED,
-                "",
-                "",
-                Optional.empty(),
-                "",
-                List.of(),
-                false,
-                Optional.of(new AppliedStatus(1, 0, Trial.NONE, "")));
+        return RecordBuilder.of(DeploymentStatus.class)
+                .with("deployment", ECHO)
+                .with("health", Availability.DEPLOYED)
+                .with("applied", Optional.of(new AppliedStatus(1, 0, Trial.NONE, "")))
+                .build();
     }
 }

@@ -36,6 +36,7 @@ public record ClusterStatus(
      * @param decisions latest decisions that changed the target or the reason, newest last; as many as requested
      * @param degraded whether some replicas do not work although the deployment is healthy
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
+     * @param explanation the parts of {@code reason}; empty from a controller of the first version
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -55,9 +56,10 @@ public record ClusterStatus(
             String reason,
             List<DecisionStatus> decisions,
             boolean degraded,
-            Optional<AppliedStatus> applied) {
+            Optional<AppliedStatus> applied,
+            Optional<Explanation> explanation) {
 
-        /** A status that is not degraded. */
+        /** Without an explanation. */
         public DeploymentStatus(
                 DeploymentId deployment,
                 int queued,
@@ -74,7 +76,9 @@ public record ClusterStatus(
                 String policy,
                 Optional<OrderStatus> order,
                 String reason,
-                List<DecisionStatus> decisions) {
+                List<DecisionStatus> decisions,
+                boolean degraded,
+                Optional<AppliedStatus> applied) {
             this(
                     deployment,
                     queued,
@@ -92,7 +96,8 @@ public record ClusterStatus(
                     order,
                     reason,
                     decisions,
-                    false,
+                    degraded,
+                    applied,
                     Optional.empty());
         }
 
@@ -116,7 +121,8 @@ public record ClusterStatus(
                     reason,
                     others,
                     degraded,
-                    applied);
+                    applied,
+                    explanation);
         }
     }
 
@@ -167,8 +173,37 @@ public record ClusterStatus(
      * One decision that changed the target or the reason.
      *
      * @param at in milliseconds since 1970
+     * @param explanation the parts of {@code sentence}; empty from a controller of the first version
      */
-    public record DecisionStatus(long at, double desired, int before, int after, String sentence) {}
+    public record DecisionStatus(
+            long at, double desired, int before, int after, String sentence, Optional<Explanation> explanation) {
+
+        /** Without an explanation. */
+        public DecisionStatus(long at, double desired, int before, int after, String sentence) {
+            this(at, desired, before, after, sentence, Optional.empty());
+        }
+    }
+
+    /**
+     * A decision in parts. Only the code is meant for programs; the words may change.
+     *
+     * @param code the rule that decided, such as {@code at_maximum}; a text, since later versions may have more
+     * @param headline what happened, such as {@code scaled 2 → 5}
+     * @param cause why, with the names of the settings that had an effect
+     * @param summary the cause in short, for a list of deployments; empty for a past decision
+     */
+    public record Explanation(String code, String headline, String cause, String summary) {
+
+        /** For a decision of which only the sentence is known. */
+        public static Explanation unknown(String sentence) {
+            return new Explanation("unknown", "", sentence, sentence);
+        }
+
+        /** Headline and cause together. */
+        public String sentence() {
+            return headline.isEmpty() ? cause : headline + ": " + cause;
+        }
+    }
 
     /**
      * The state of one process.

@@ -3,6 +3,7 @@ package io.swell.node.management.view;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the present decision, in a sentence
  * @param decisions remembered decisions, newest last; empty in a list of deployments
  * @param applied about the applied configuration; null if the configuration comes from a file
+ * @param explanation the parts of {@code reason}
  */
 public record DeploymentView(
         String name,
@@ -39,10 +41,13 @@ public record DeploymentView(
         @Nullable Order order,
         String reason,
         List<Decision> decisions,
-        @Nullable Applied applied) {
+        @Nullable Applied applied,
+        Explanation explanation) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
+        // absent in answers of the first version
+        explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
     }
 
     public static final String HEALTHY = "healthy";
@@ -94,11 +99,21 @@ public record DeploymentView(
     }
 
     /** A decision that was made. */
-    public record Decision(String at, @Nullable Double desired, int before, int after, String sentence) {
+    public record Decision(
+            String at, @Nullable Double desired, int before, int after, String sentence, Explanation explanation) {
+
+        public Decision {
+            explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(sentence));
+        }
 
         private static Decision of(DecisionStatus status) {
             return new Decision(
-                    text(status.at()), number(status.desired()), status.before(), status.after(), status.sentence());
+                    text(status.at()),
+                    number(status.desired()),
+                    status.before(),
+                    status.after(),
+                    status.sentence(),
+                    status.explanation().orElse(Explanation.unknown(status.sentence())));
         }
     }
 
@@ -118,7 +133,8 @@ public record DeploymentView(
                 status.order().map(Order::of).orElse(null),
                 status.reason(),
                 status.decisions().stream().map(Decision::of).toList(),
-                status.applied().map(Applied::of).orElse(null));
+                status.applied().map(Applied::of).orElse(null),
+                status.explanation().orElse(Explanation.unknown(status.reason())));
     }
 
     private static String health(DeploymentStatus status) {

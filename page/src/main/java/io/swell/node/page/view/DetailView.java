@@ -1,11 +1,13 @@
 package io.swell.node.page.view;
 
+import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DurationText;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +30,10 @@ public record DetailView(
      * @param slots requests a replica works on at a time
      * @param promisedWait {@code slo.wait} in seconds; null for none
      * @param autoscaling present values of the settings offered for <i>What if</i>, by key
+     * @param policies names of the built-in policies
      */
-    public record Settings(int slots, @Nullable Double promisedWait, Map<String, String> autoscaling) {
+    public record Settings(
+            int slots, @Nullable Double promisedWait, Map<String, String> autoscaling, Set<String> policies) {
 
         public static Settings of(DeploymentConfig config) {
             AutoscalingConfig autoscaling = config.autoscaling();
@@ -45,7 +49,8 @@ public record DetailView(
             return new Settings(
                     config.maxOngoingRequests(),
                     autoscaling.sloWait().map(wait -> wait.toNanos() / 1e9).orElse(null),
-                    values);
+                    values,
+                    AutoscalingPolicy.names());
         }
 
         private static String number(double value) {

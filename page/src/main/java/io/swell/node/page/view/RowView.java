@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param late requests that waited too long or failed in the last five minutes, as a share of all; null without
  *     requests
  * @param why the problem, or else the reason of the present decision
+ * @param summary the same in short
  */
 public record RowView(
         String name,
@@ -25,7 +26,8 @@ public record RowView(
         Observed replicas,
         @Nullable Double late,
         @Nullable Order order,
-        String why) {
+        String why,
+        String summary) {
 
     /** The state of a deployment, most urgent first. */
     public enum State {
@@ -73,7 +75,10 @@ public record RowView(
                 deployment.observed(),
                 late,
                 deployment.order(),
-                state == State.TROUBLE ? deployment.detail() : deployment.reason());
+                state == State.TROUBLE ? deployment.detail() : deployment.reason(),
+                state == State.TROUBLE
+                        ? deployment.detail()
+                        : deployment.explanation().summary());
     }
 
     private static State state(DeploymentView deployment, @Nullable Double late, double promised) {
