@@ -1,25 +1,18 @@
 package io.swell.controller;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt.RefusedEntry;
 import io.swell.controller.status.DecisionText;
-import io.swell.shared.config.DeploymentText.Difference;
-import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** All log messages of the controller. */
-public final class ControllerLog {
+/** Log messages of the controller's loop. */
+final class ControllerLog {
 
     /** Most invalid entries of one report that are logged one by one. */
     private static final int MOST_ENTRIES = 10;
@@ -28,27 +21,6 @@ public final class ControllerLog {
     private static final int MOST_DEPLOYMENTS = 10;
 
     private ControllerLog() {}
-
-    public static void termNotTaken(Logger log, String why) {
-        log.warn("Cannot take over as controller yet; trying again. why={}", why);
-    }
-
-    /** Warns of problems with saved texts, if there were any. */
-    public static void read(Logger log, String what, int notConfirmed, List<String> unreadable) {
-        if (notConfirmed > 0) {
-            log.warn(
-                    "Could not read {} from a majority of the controller nodes; using the copy of this node. maps={}",
-                    what,
-                    notConfirmed);
-        }
-        if (!unreadable.isEmpty()) {
-            log.warn(
-                    "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
-                    what,
-                    unreadable.size(),
-                    first(unreadable));
-        }
-    }
 
     static void recalled(Logger log, List<DeploymentId> overFile, List<DeploymentId> unusable) {
         if (!overFile.isEmpty()) {
@@ -67,38 +39,6 @@ public final class ControllerLog {
 
     private static <T> List<T> first(List<T> deployments) {
         return deployments.subList(0, Math.min(MOST_DEPLOYMENTS, deployments.size()));
-    }
-
-    public static void reportsEvery(Logger log, Duration interval) {
-        log.info("An operator changed how often processes report. interval={}", DurationText.of(interval));
-    }
-
-    public static void trialEnded(Logger log, DeploymentId deployment, boolean passed, String why) {
-        log.info(
-                "{} deployment={} why=\"{}\"",
-                passed
-                        ? "The trial of a new configuration succeeded; all replicas get it."
-                        : "The trial of a new configuration failed; the previous one stays.",
-                deployment,
-                why);
-    }
-
-    public static void applied(Logger log, ChangeAnswer answer, long version) {
-        log.info(
-                "An operator has changed a deployment. deployment={} change={} version={} keys={}",
-                answer.deployment(),
-                answer.outcome(),
-                version,
-                answer.differences().stream().map(Difference::key).toList());
-    }
-
-    /** After a change of defaults these may be all deployments. */
-    public static void policiesNotRestored(Logger log, List<DeploymentId> deployments) {
-        log.warn(
-                "Policies start without their saved state: it is damaged, or belongs to another configuration."
-                        + " deployments={} first={}",
-                deployments.size(),
-                first(deployments));
     }
 
     static void began(Logger log, Term term) {
@@ -162,28 +102,6 @@ public final class ControllerLog {
                 "No node has room for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
                 deployment,
                 why);
-    }
-
-    public static void unusablePolicy(Logger log, DeploymentId deployment, String why) {
-        log.warn(
-                "A deployment keeps its replicas, since its policy cannot be used. deployment={} why={}",
-                deployment,
-                why);
-    }
-
-    public static void ordered(Logger log, DeploymentId deployment, @Nullable ScalingOrder order) {
-        if (order == null) {
-            log.info("An operator resumed autoscaling. deployment={}", deployment);
-        } else {
-            log.info(
-                    "An operator set the number of replicas. deployment={} order={} replicas={} until={}",
-                    deployment,
-                    order.kind(),
-                    order.replicas(),
-                    order.untilMillis() == ScalingOrder.UNLIMITED
-                            ? "resumed"
-                            : Instant.ofEpochMilli(order.untilMillis()));
-        }
     }
 
     static void orders(Logger log, ReplicaOperation operation) {

@@ -7,6 +7,7 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.Term;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** The state of a new controller without deployments, built without its actor. */
@@ -19,7 +20,7 @@ public final class BareController {
     public static ControllerState state(ActorTestKit kit) {
         return ControllerState.of(
                 TERM,
-                new DeployedSpecs(List.of(), List.of()),
+                new DeployedSpecs(List.of(), List.of(), Map.of()),
                 SwellSettings.fromConfig(ConfigFactory.load()),
                 ActorRefResolver.get(kit.system()),
                 () -> 0,

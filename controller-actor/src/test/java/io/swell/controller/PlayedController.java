@@ -55,7 +55,7 @@ final class PlayedController {
         this.settings = settings;
         this.resources = resources;
         this.nobody = kit.system().ignoreRef();
-        DeployedSpecs specs = new DeployedSpecs(settings.deployments(), settings.budgets());
+        DeployedSpecs specs = new DeployedSpecs(settings.deployments(), settings.budgets(), Map.of());
         this.state = ControllerState.of(
                 new Term(1, 1),
                 specs,

@@ -3,7 +3,6 @@ package io.swell.controller.deploy;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.ControllerLog;
 import io.swell.controller.ControllerState;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.CanaryVerdict;
@@ -159,7 +158,14 @@ public final class CanaryTrials {
         boolean passed = verdict.state() == State.PASSED;
         forget(id);
         AppliedDeployment applied = deployments.endTrial(id, passed, verdict.why(), term, wallMillis.getAsLong());
-        ControllerLog.trialEnded(context.getLog(), id, passed, verdict.why());
+        context.getLog()
+                .info(
+                        "{} deployment={} why=\"{}\"",
+                        passed
+                                ? "The trial of a new configuration succeeded; all replicas get it."
+                                : "The trial of a new configuration failed; the previous one stays.",
+                        id,
+                        verdict.why());
         deployer.deploy(deployments.config(id), applied.status(), nowMicros);
         memory.save(id, applied);
     }

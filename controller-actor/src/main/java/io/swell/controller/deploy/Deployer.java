@@ -1,7 +1,6 @@
 package io.swell.controller.deploy;
 
 import io.swell.controller.ControlLoop;
-import io.swell.controller.ControllerLog;
 import io.swell.controller.ControllerState;
 import io.swell.controller.RoutePublisher;
 import io.swell.controller.decision.Autoscaler;
@@ -17,6 +16,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.OrderAnswer;
 import io.swell.shared.protocol.Term;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,10 @@ public final class Deployer {
             });
             String trouble = autoscaler.of(config.id()).policyTrouble();
             if (!trouble.isEmpty()) {
-                ControllerLog.unusablePolicy(log, config.id(), trouble);
+                log.warn(
+                        "A deployment keeps its replicas, since its policy cannot be used. deployment={} why={}",
+                        config.id(),
+                        trouble);
             }
             if (!isRestored(config, nowMicros)) {
                 notRestored.add(config.id());
@@ -75,7 +78,11 @@ public final class Deployer {
             fleet.deploy(config.id(), specs.template(config));
         }
         if (!notRestored.isEmpty()) {
-            ControllerLog.policiesNotRestored(log, notRestored);
+            log.warn(
+                    "Policies start without their saved state: it is damaged, or belongs to another configuration."
+                            + " deployments={} first={}",
+                    notRestored.size(),
+                    notRestored.stream().limit(10).toList());
         }
         specs.budgets().forEach(this::share);
     }
@@ -197,7 +204,18 @@ public final class Deployer {
         DeploymentId deployment = command.deployment();
         long nowMillis = wallMillis.getAsLong();
         ScalingOrder order = command.at(nowMillis, autoscaler.target(deployment));
-        ControllerLog.ordered(log, deployment, order);
+        if (order == null) {
+            log.info("An operator resumed autoscaling. deployment={}", deployment);
+        } else {
+            log.info(
+                    "An operator set the number of replicas. deployment={} order={} replicas={} until={}",
+                    deployment,
+                    order.kind(),
+                    order.replicas(),
+                    order.untilMillis() == ScalingOrder.UNLIMITED
+                            ? "resumed"
+                            : Instant.ofEpochMilli(order.untilMillis()));
+        }
         autoscaler.order(deployment, order, nowMicros);
         memory.noteTarget(deployment, autoscaler.target(deployment), order, nowMillis);
     }

@@ -2,7 +2,6 @@ package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.ControllerLog;
 import io.swell.controller.ControllerState;
 import io.swell.controller.HostBook;
 import io.swell.controller.deploy.applied.AppliedDeployments;
@@ -14,6 +13,8 @@ import io.swell.controller.saved.AppliedDeployment;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.DeploymentText.Difference;
+import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ChangeAnswer;
@@ -126,7 +127,10 @@ public final class DeploymentChanges {
             deployments.reportEvery(change.interval());
             pace.setInterval(change.interval(), nowMicros);
             memory.save(change.interval(), wallMillis.getAsLong());
-            ControllerLog.reportsEvery(context.getLog(), change.interval());
+            context.getLog()
+                    .info(
+                            "An operator changed how often processes report. interval={}",
+                            DurationText.of(change.interval()));
         }
         change.replyTo().tell(new IntervalAnswer(before, objection));
     }
@@ -168,16 +172,20 @@ public final class DeploymentChanges {
         boolean isTried = change.canaryShare() > 0 && verdict.canBeTried();
         double share = isTried ? change.canaryShare() : 0;
         long untilMillis = nowMillis + change.canaryMillis();
-        ChangeAnswer answer =
-                withStorage(verdict.answer(), deployments.preview(verdict, share, untilMillis, term, nowMillis));
+        AppliedDeployment applied = deployments.entry(verdict, share, untilMillis, term, nowMillis);
+        ChangeAnswer answer = withStorage(verdict.answer(), applied);
         if (change.dryRun() || !answer.wasTaken()) {
             change.replyTo().tell(answer);
             return false;
         }
-        AppliedDeployment applied = isTried
-                ? deployments.tryOut(verdict, share, untilMillis, term, nowMillis)
-                : deployments.make(verdict, term, nowMillis);
-        ControllerLog.applied(context.getLog(), verdict.answer(), applied.version());
+        deployments.make(verdict, applied);
+        context.getLog()
+                .info(
+                        "An operator has changed a deployment. deployment={} change={} version={} keys={}",
+                        id,
+                        answer.outcome(),
+                        applied.version(),
+                        answer.differences().stream().map(Difference::key).toList());
         if (!isTried) {
             verdict.configuration()
                     .ifPresentOrElse(

@@ -27,11 +27,6 @@ public final class DeployedSpecs {
     private final Map<ReplicaTemplate, ReplicaTemplate> templates = new HashMap<>();
     private List<DeploymentId> inOrder;
 
-    /** The deployments of a node's file. */
-    public DeployedSpecs(Collection<DeploymentConfig> deployments, List<BudgetConfig> budgets) {
-        this(deployments, budgets, Map.of());
-    }
-
     /** @param applied status of the configurations that operators applied */
     public DeployedSpecs(
             Collection<DeploymentConfig> deployments,

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param policy name of the policy
  * @param state as the policy returned it
  */
-public record KeptState(Term term, String policy, byte[] state) {
+record KeptState(Term term, String policy, byte[] state) {
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}):(-?[0-9]{1,19}):([^:]+):([A-Za-z0-9+/=]*)");
 

@@ -7,7 +7,6 @@ import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
-import io.swell.controller.ControllerLog;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.config.DeploymentConfig;
@@ -109,7 +108,19 @@ public final class Recall {
 
     private Behavior<ControllerCommand> await(Kind kind, Supplier<Behavior<ControllerCommand>> next) {
         if (awaited.isEmpty()) {
-            ControllerLog.read(log, kind.inWords(), notConfirmed, List.copyOf(unreadable));
+            if (notConfirmed > 0) {
+                log.warn(
+                        "Could not read {} from a majority of the controller nodes; using the copy of this node. maps={}",
+                        kind.inWords(),
+                        notConfirmed);
+            }
+            if (!unreadable.isEmpty()) {
+                log.warn(
+                        "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
+                        kind.inWords(),
+                        unreadable.size(),
+                        unreadable.stream().limit(10).toList());
+            }
             notConfirmed = 0;
             unreadable.clear();
             return next.get();

@@ -10,7 +10,6 @@ import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import io.swell.controller.ControllerActor;
-import io.swell.controller.ControllerLog;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
@@ -172,7 +171,7 @@ public final class TermAcquisition {
 
     private Behavior<ControllerCommand> tryAgain(String why) {
         if (!readTimeout.equals(FIRST_READ_TIMEOUT)) {
-            ControllerLog.termNotTaken(context.getLog(), why);
+            context.getLog().warn("Cannot take over as controller yet; trying again. why={}", why);
         }
         if (readTimeout.compareTo(LONGEST_READ_TIMEOUT) < 0) {
             readTimeout = readTimeout.multipliedBy(2);

@@ -166,41 +166,30 @@ public final class AppliedDeployments {
     }
 
     /**
-     * The entry that {@link #make} would return for a checked change, or {@link #tryOut}.
+     * The entry to save for a checked change. Nothing changes before {@link #make}.
      *
-     * @param share of the calls that new replicas get; 0 for no trial
+     * @param share of the calls that new replicas get in a trial, during which the deployment keeps its configuration; 0 for no trial
      */
-    public AppliedDeployment preview(Verdict verdict, double share, long untilMillis, Term term, long atMillis) {
+    public AppliedDeployment entry(Verdict verdict, double share, long untilMillis, Term term, long atMillis) {
         DeploymentId id = verdict.answer().deployment();
+        long version = version(id) + 1;
         Optional<String> present = text(id);
         Optional<String> changed = verdict.configuration().map(DeploymentText::of);
-        return share > 0
-                ? entry(id, present, present, canary(verdict, share, untilMillis), Trial.RUNS, STARTING, term, atMillis)
-                : entry(
-                        id,
-                        changed,
-                        changed.isPresent() ? present : Optional.empty(),
-                        Optional.empty(),
-                        Trial.NONE,
-                        "",
-                        term,
-                        atMillis);
+        if (share > 0) {
+            Optional<Canary> canary = changed.map(text -> new Canary(text, share, untilMillis));
+            return new AppliedDeployment(term, version, atMillis, present, present, canary, Trial.RUNS, STARTING);
+        }
+        Optional<String> before = changed.flatMap(any -> present);
+        return new AppliedDeployment(term, version, atMillis, changed, before, Optional.empty(), Trial.NONE, "");
     }
 
-    private static Optional<Canary> canary(Verdict verdict, double share, long untilMillis) {
-        return verdict.configuration().map(config -> new Canary(DeploymentText.of(config), share, untilMillis));
-    }
-
-    /**
-     * Begins the trial of a checked change. Until it ends, the deployment keeps its configuration.
-     *
-     * @param share of the calls that new replicas get
-     * @return the entry to save
-     */
-    public AppliedDeployment tryOut(Verdict verdict, double share, long untilMillis, Term term, long atMillis) {
+    /** Makes a checked change, or begins its trial. */
+    public void make(Verdict verdict, AppliedDeployment entry) {
         DeploymentId id = verdict.answer().deployment();
-        tried.put(id, verdict.configuration().orElseThrow());
-        return keep(id, text(id), canary(verdict, share, untilMillis), Trial.RUNS, STARTING, term, atMillis);
+        applied.put(id, entry);
+        tried.remove(id);
+        Map<DeploymentId, DeploymentConfig> changed = entry.canary().isPresent() ? tried : deployed;
+        verdict.configuration().ifPresentOrElse(config -> changed.put(id, config), () -> changed.remove(id));
     }
 
     /**
@@ -214,7 +203,11 @@ public final class AppliedDeployments {
         if (passed && config != null) {
             deployed.put(id, config);
         }
-        return keep(id, before, Optional.empty(), passed ? Trial.PASSED : Trial.FAILED, why, term, atMillis);
+        Trial end = passed ? Trial.PASSED : Trial.FAILED;
+        AppliedDeployment entry =
+                new AppliedDeployment(term, version(id) + 1, atMillis, text(id), before, Optional.empty(), end, why);
+        applied.put(id, entry);
+        return entry;
     }
 
     /** The latest change of a deployment; null if there was none. */
@@ -226,44 +219,6 @@ public final class AppliedDeployments {
     /** The configuration as text; empty if there is no such deployment. */
     Optional<String> text(DeploymentId id) {
         return find(id).map(DeploymentText::of);
-    }
-
-    private AppliedDeployment keep(
-            DeploymentId id,
-            Optional<String> before,
-            Optional<Canary> canary,
-            Trial trial,
-            String why,
-            Term term,
-            long atMillis) {
-        AppliedDeployment entry = entry(id, text(id), before, canary, trial, why, term, atMillis);
-        applied.put(id, entry);
-        return entry;
-    }
-
-    private AppliedDeployment entry(
-            DeploymentId id,
-            Optional<String> configuration,
-            Optional<String> before,
-            Optional<Canary> canary,
-            Trial trial,
-            String why,
-            Term term,
-            long atMillis) {
-        return new AppliedDeployment(term, version(id) + 1, atMillis, configuration, before, canary, trial, why);
-    }
-
-    /**
-     * Makes a checked change.
-     *
-     * @return the entry to save
-     */
-    public AppliedDeployment make(Verdict verdict, Term term, long atMillis) {
-        DeploymentId id = verdict.answer().deployment();
-        Optional<String> before = verdict.configuration().isPresent() ? text(id) : Optional.empty();
-        tried.remove(id);
-        verdict.configuration().ifPresentOrElse(config -> deployed.put(id, config), () -> deployed.remove(id));
-        return keep(id, before, Optional.empty(), Trial.NONE, "", term, atMillis);
     }
 
     /** Forgets the deployment removed longest ago if there are too many, and returns it, so that it is not kept either. */

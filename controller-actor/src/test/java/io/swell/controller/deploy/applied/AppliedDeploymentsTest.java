@@ -128,7 +128,7 @@ class AppliedDeploymentsTest {
     }
 
     private void tryOut(String json) {
-        kept.put(ECHO, deployments.tryOut(judge(ECHO, json, 0), 0.1, 1_900_000_060_000L, TERM, 1_900_000_000_000L));
+        kept.put(ECHO, make(judge(ECHO, json, 0), 0.1, 1_900_000_000_000L));
     }
 
     @Test
@@ -137,11 +137,8 @@ class AppliedDeploymentsTest {
         for (int i = 0; i <= AppliedDeployments.MOST_REMOVED; i++) {
             assertThat(deployments.forgetRemoved()).isEmpty();
             DeploymentId job = new DeploymentId("job-" + i);
-            deployments.make(judge(job, max(3), 0), TERM, i);
-            assertThat(deployments
-                            .make(judge(job, ChangeDeployment.NONE, 1), TERM, i)
-                            .text())
-                    .hasSizeLessThan(100);
+            make(judge(job, max(3), 0), 0, i);
+            assertThat(make(judge(job, ChangeDeployment.NONE, 1), 0, i).text()).hasSizeLessThan(100);
         }
 
         assertThat(deployments.forgetRemoved()).contains(new DeploymentId("job-0"));
@@ -214,7 +211,7 @@ class AppliedDeploymentsTest {
 
     private void make(Verdict verdict) {
         assertThat(verdict.isChange()).isTrue();
-        AppliedDeployment applied = deployments.make(verdict, TERM, 1_900_000_000_000L);
+        AppliedDeployment applied = make(verdict, 0, 1_900_000_000_000L);
         assertThat(AppliedDeployment.parse(applied.text())).isEqualTo(applied);
         kept.put(verdict.answer().deployment(), applied);
     }
@@ -229,5 +226,11 @@ class AppliedDeploymentsTest {
 
     private static String max(int replicas) {
         return "{\"autoscaling\":{\"max-replicas\":" + replicas + "}}";
+    }
+
+    private AppliedDeployment make(Verdict verdict, double share, long atMillis) {
+        AppliedDeployment entry = deployments.entry(verdict, share, atMillis + 60_000, TERM, atMillis);
+        deployments.make(verdict, entry);
+        return entry;
     }
 }
