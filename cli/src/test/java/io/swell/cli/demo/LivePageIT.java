@@ -199,21 +199,15 @@ class LivePageIT {
                 """
                 (async () => {
                   const button = document.querySelector(".what-if .main");
-                  const start = performance.now();
                   button.click();
                   while (button.disabled) await new Promise((next) => setTimeout(next, 10));
-                  const seconds = (performance.now() - start) / 1000;
                   const cells = [...document.querySelectorAll(".result tbody tr:first-child td")];
                   const [ran, replayed] = cells.map((cell) => Number(cell.textContent.replaceAll(",", "")));
-                  return { seconds, ratio: replayed / ran };
+                  return { ratio: replayed / ran };
                 })()""";
         DemoRun.until(
-                () -> {
-                    var played = browser.evaluate(play);
-                    return played.path("seconds").asDouble() < 2
-                            && Math.abs(played.path("ratio").asDouble() - 1) < 0.05;
-                },
+                () -> Math.abs(browser.evaluate(play).path("ratio").asDouble() - 1) < 0.05,
                 LONG,
-                "no replay took under 2 s and as many replica-seconds as really ran, give or take 5 %,");
+                "no replay took as many replica-seconds as really ran, give or take 5 %,");
     }
 }

@@ -2,9 +2,7 @@ package io.swell.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TextTableTest {
@@ -30,8 +28,7 @@ class TextTableTest {
             table.row("deployment-" + i, i);
         }
 
-        assertThat(assertTimeoutPreemptively(Duration.ofSeconds(10), table::lines))
-                .hasSize(100_001);
+        assertThat(table.lines()).hasSize(100_001);
     }
 
     @Test

@@ -21,7 +21,7 @@ final class Connections {
     /** Time for the first request of a connection. */
     static final Duration FIRST_REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final int MOST_IDLE = 64;
+    static final int MOST_IDLE = 64;
 
     private final Function<HttpRequest, CompletionStage<HttpResponse>> answer;
     private final Set<Connection> idle = new LinkedHashSet<>();
@@ -37,12 +37,12 @@ final class Connections {
     }
 
     /** The flow of a new connection. */
-    Flow<HttpRequest, HttpResponse, NotUsed> open() {
+    Flow<HttpRequest, HttpResponse, NotUsed> open(Duration firstRequestTimeout) {
         Connection connection = new Connection();
         becomesIdle(connection);
         return Flow.of(HttpRequest.class)
                 .via(connection.end.flow())
-                .initialTimeout(FIRST_REQUEST_TIMEOUT)
+                .initialTimeout(firstRequestTimeout)
                 .recoverWithRetries(1, InitialTimeoutException.class, Source::empty) // closes, logs nothing
                 .<HttpResponse>mapAsync(1, request -> {
                     becomesBusy(connection);

@@ -79,7 +79,8 @@ public final class ManagementEndpoint {
         CompletionStage<URI> url = Http.get(system)
                 .newServerAt(host, settings.port())
                 .withSettings(serverSettings(system, settings))
-                .bindFlow(Flow.fromMaterializer((materializer, attributes) -> connections.open()))
+                .bindFlow(Flow.fromMaterializer(
+                        (materializer, attributes) -> connections.open(Connections.FIRST_REQUEST_TIMEOUT)))
                 .thenApply(binding -> {
                     closeLast(system, binding);
                     return settings.withPort(binding.localAddress().getPort()).url();

@@ -43,19 +43,34 @@ class PreciseTimerTest {
     @Test
     void aCancelledTimerDoesNotFireAndCanBeSetAgain() throws Exception {
         timer.cancel();
-        timer.set(TimeUnit.MILLISECONDS.toNanos(20), () -> calls.add("late"));
+        CountDownLatch cancelled = occupyThread();
+        timer.set(0, () -> calls.add("cancelled"));
         timer.cancel();
+        cancelled.countDown();
         assertThat(calls.poll(100, TimeUnit.MILLISECONDS)).isNull();
 
         timer.set(0, () -> calls.add("soon"));
         assertThat(calls.poll(20, TimeUnit.SECONDS)).isEqualTo("soon");
     }
 
+    /** Keeps the timer from firing until the returned latch is opened. */
+    private CountDownLatch occupyThread() throws InterruptedException {
+        CountDownLatch signal = new CountDownLatch(1);
+        timer.set(0, () -> {
+            calls.add("occupied");
+            began(signal);
+        });
+        assertThat(calls.poll(20, TimeUnit.SECONDS)).isEqualTo("occupied");
+        return signal;
+    }
+
     @Test
     void aClosedTimerDoesNotFire() throws Exception {
-        timer.set(TimeUnit.MILLISECONDS.toNanos(20), () -> calls.add("late"));
+        CountDownLatch closed = occupyThread();
+        timer.set(0, () -> calls.add("late"));
 
         timer.close();
+        closed.countDown();
 
         assertThat(calls.poll(100, TimeUnit.MILLISECONDS)).isNull();
     }

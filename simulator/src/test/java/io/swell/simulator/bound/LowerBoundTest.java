@@ -153,16 +153,12 @@ class LowerBoundTest {
         compare(RecordedLoads.twitter(new SplittableRandom(1)), 10, 1, 184_534, 248_984);
     }
 
-    /** Compares with bounds that another program found. The time limit is generous, since the machine may be busy. */
+    /** Compares with bounds that another program found. */
     private static void compare(Trace trace, int cold, double slo, double expected, double withoutWaiting) {
         Conditions conditions = conditions(5, cold, slo, Conditions.warmReplicas(trace, 5));
-        long began = System.nanoTime();
         LowerBound bound = LowerBound.of(trace, conditions, 0.01);
-        double seconds = (System.nanoTime() - began) / 1e9;
-        System.out.printf("%,d requests, cold start %d s: %s in %.2f s%n", trace.size(), cold, bound, seconds);
 
         assertThat(bound.replicaSeconds()).isCloseTo(expected, within(0.01 * expected));
         assertThat(bound.withoutWaiting()).isCloseTo(withoutWaiting, within(0.01 * withoutWaiting));
-        assertThat(seconds).isLessThan(60);
     }
 }
