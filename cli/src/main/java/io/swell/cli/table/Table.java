@@ -115,7 +115,7 @@ public final class Table {
             List<CsvRecord> first = sample.rows(separator);
             for (int i = 0; i < first.size(); i++) {
                 List<String> header = names(first.get(i));
-                if (isHeader.test(header)) {
+                if (!header.equals(List.of("")) && isHeader.test(header)) {
                     return new Table(source, separator, header, first, i + 1, text);
                 }
             }

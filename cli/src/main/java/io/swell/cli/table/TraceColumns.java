@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,15 +30,17 @@ final class TraceColumns {
         CONTEXT("contexttokens inputtokens prompttokens requesttokens inputlength"),
         GENERATED("generatedtokens outputtokens completiontokens responsetokens outputlength");
 
-        private final String names;
+        @SuppressWarnings("ImmutableEnumChecker") // the map is unmodifiable
+        private final Map<String, Integer> ranks;
 
         Meaning(String names) {
-            this.names = names;
+            List<String> all = List.of(names.split(" "));
+            this.ranks = all.stream().collect(Collectors.toUnmodifiableMap(name -> name, all::indexOf));
         }
 
         /** Place of a name among the meaning's, from 0, or -1. */
         private int rank(String name) {
-            return Arrays.asList(names.split(" ")).indexOf(name);
+            return ranks.getOrDefault(name, -1);
         }
     }
 

@@ -134,7 +134,6 @@ class DeploymentChangesTest {
         assertThat(statuses().get(0).applied()).isEmpty();
     }
 
-    /** The next controller would not have such a change. */
     /** Names of one length with the same hash, modulo the number of maps, share a map. */
     @Test
     void aDryRunRefusesWhatTheMapOfItsNameHasNoRoomFor() {
@@ -144,23 +143,22 @@ class DeploymentChangesTest {
                 .map(DeploymentId::new)
                 .limit(7)
                 .toList();
-        String large = "{'handler-config': {'text': '" + "z".repeat(16_000) + "'}, 'autoscaling': {'min-replicas': 0}}";
         int free = 100 * 1_024;
         for (DeploymentId each : sameMap.subList(0, 6)) {
-            Storage judged = change(each, 0, large, true).storage().get(0);
+            Storage judged = addLarge(each, true).storage().get(0);
             assertThat(judged.free()).isEqualTo(free);
-            assertThat(change(each, 0, large, false).storage()).containsExactly(judged);
+            assertThat(addLarge(each, false).storage()).containsExactly(judged);
             free -= judged.added();
         }
 
-        ChangeAnswer answer = change(sameMap.get(6), 0, large, true);
+        ChangeAnswer answer = addLarge(sameMap.get(6), true);
 
         assertThat(answer.outcome()).isEqualTo(Outcome.REFUSED);
         assertThat(answer.objection())
                 .contains(" characters where " + free + " of 102400 are free for applied configurations; ");
         assertThat(change(sameMap.get(0), 1, ChangeDeployment.NONE, false).outcome())
                 .isEqualTo(Outcome.REMOVED);
-        assertThat(change(sameMap.get(6), 0, large, false).outcome()).isEqualTo(Outcome.ADDED);
+        assertThat(addLarge(sameMap.get(6), false).outcome()).isEqualTo(Outcome.ADDED);
     }
 
     @Test
@@ -253,6 +251,13 @@ class DeploymentChangesTest {
         ActorRef<ControllerCommand> begun = cluster.start();
         cluster.introduced(begun);
         return begun;
+    }
+
+    private ChangeAnswer addLarge(DeploymentId deployment, boolean dryRun) {
+        String large = "{'handler': 'com.acme.Large', 'handler-config': {'text': '" + "z".repeat(16_000)
+                + "'}, 'autoscaling': {'min-replicas': 0}}";
+        checked.clear(); // the host is asked for each new deployment
+        return change(deployment, 0, large, dryRun);
     }
 
     private ChangeAnswer apply(DeploymentId deployment, long version, String keys) {

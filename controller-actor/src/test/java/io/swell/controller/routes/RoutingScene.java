@@ -2,6 +2,7 @@ package io.swell.controller.routes;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
@@ -16,8 +17,8 @@ import io.swell.shared.protocol.ReplicaPlace;
 import io.swell.shared.protocol.ReplicaPlace.Located;
 import io.swell.shared.protocol.ReplicaPlace.Parent;
 import io.swell.shared.protocol.RoutesPiece;
+import io.swell.shared.protocol.RoutesReader;
 import io.swell.shared.protocol.Term;
-import io.swell.testsupport.RoutingUpdates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,20 @@ final class RoutingScene implements AutoCloseable {
     private final ActorTestKit kit = ActorTestKit.create();
     private final List<ActorRef<DirectoryCommand>> directories = new ArrayList<>();
 
+    /** A system without remoting finds no actor of {@link #HOST}, and searching would take most of the time. */
+    private final RoutesReader reader = new RoutesReader(new ActorRefResolver() {
+
+        @Override
+        public <T> String toSerializationFormat(ActorRef<T> ref) {
+            return ref.path().toSerializationFormat();
+        }
+
+        @Override
+        public <T> ActorRef<T> resolveActorRef(String path) {
+            return kit.system().deadLetters();
+        }
+    });
+
     RoutingScene() {
         for (int i = 0; i < 4; i++) {
             directories.add(kit.createTestProbe(DirectoryCommand.class).getRef());
@@ -45,7 +60,7 @@ final class RoutingScene implements AutoCloseable {
 
     /** Decodes the routes of an update. */
     List<DeploymentRoutes> read(RoutingUpdate update) {
-        return RoutingUpdates.routes(kit.system(), update);
+        return reader.read(update);
     }
 
     static ProcessId process(int number) {

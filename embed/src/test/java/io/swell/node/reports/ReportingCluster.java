@@ -117,9 +117,10 @@ final class ReportingCluster {
     }
 
     void totalsEqualTheTruth() {
+        Map<DeploymentId, LoadSnapshot> truths = truths();
         for (DeploymentId deployment : deployments) {
             DeploymentLoad seen = controller.load().load(deployment);
-            LoadSnapshot truth = truth(deployment);
+            LoadSnapshot truth = truths.getOrDefault(deployment, LoadSnapshot.ZERO);
             int handles =
                     alive.values().stream().mapToInt(p -> p.handles(deployment)).sum();
             assertThat(seen.queued()).as("queued of %s", deployment).isEqualTo(truth.queued());
@@ -135,8 +136,9 @@ final class ReportingCluster {
      */
     long integralError() {
         long error = 0;
+        Map<DeploymentId, LoadSnapshot> truths = truths();
         for (DeploymentId deployment : deployments) {
-            LoadSnapshot truth = truth(deployment);
+            LoadSnapshot truth = truths.getOrDefault(deployment, LoadSnapshot.ZERO);
             assertThat(truth.ongoing())
                     .as("ongoing requests when integrals are compared")
                     .isZero();
@@ -147,10 +149,10 @@ final class ReportingCluster {
         return error;
     }
 
-    private LoadSnapshot truth(DeploymentId deployment) {
-        return alive.values().stream()
-                .map(p -> p.truth(now).getOrDefault(deployment, LoadSnapshot.ZERO))
-                .reduce(LoadSnapshot.ZERO, LoadSnapshot::plus);
+    private Map<DeploymentId, LoadSnapshot> truths() {
+        Map<DeploymentId, LoadSnapshot> sums = new HashMap<>();
+        alive.values().forEach(p -> p.truth(now).forEach((id, load) -> sums.merge(id, load, LoadSnapshot::plus)));
+        return sums;
     }
 
     private void step() {
@@ -271,15 +273,14 @@ final class ReportingCluster {
         channel.add(new Delivery(now + delay, order++, action));
     }
 
+    /** Runs for millions of rows, so a message is only made for a failure. */
     private void nothingFalls() {
         for (DeploymentLoad load : controller.load().deployments()) {
-            long before = controller.arrivalsSeen().getOrDefault(load.id(), 0L);
-            assertThat(load.counters().arrivals())
-                    .as("arrivals of %s", load.id())
-                    .isGreaterThanOrEqualTo(before);
-            assertThat(load.ongoing()).as("ongoing of %s", load.id()).isNotNegative();
-            assertThat(load.queued()).as("queued of %s", load.id()).isNotNegative();
-            controller.arrivalsSeen().put(load.id(), load.counters().arrivals());
+            Long before = controller.arrivalsSeen().put(load.id(), load.arrivals());
+            if (load.arrivals() < (before == null ? 0 : before) || load.ongoing() < 0 || load.queued() < 0) {
+                throw new AssertionError("%s has %d arrivals after %d, %d ongoing and %d queued"
+                        .formatted(load.id(), load.arrivals(), before, load.ongoing(), load.queued()));
+            }
         }
     }
 

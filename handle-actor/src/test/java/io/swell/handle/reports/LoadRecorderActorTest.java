@@ -64,8 +64,8 @@ class LoadRecorderActorTest {
 
     /** The next request for a sample. Advances time until it comes, since the test cannot see when its timer is set. */
     private TakeSample question() {
-        return pusher.awaitAssert(() -> {
-            time.timePasses(Duration.ofMillis(100));
+        return pusher.awaitAssert(Duration.ofSeconds(60), Duration.ofMillis(1), () -> {
+            time.timePasses(Duration.ofSeconds(1));
             return pusher.expectMessageClass(TakeSample.class, Duration.ofMillis(20));
         });
     }

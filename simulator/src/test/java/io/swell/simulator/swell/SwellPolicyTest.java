@@ -150,7 +150,7 @@ class SwellPolicyTest {
         SwellPolicy policy = policy(0.3, "min-replicas = 0", "policy = " + name, "slo.wait = 1s");
         for (double service :
                 new double[] {0.2, 1, 5, 10, 14.9, 15, 29, 30, 31, 33, 45, 59, 60, 61, 90, 300, 900, 7200}) {
-            Trace load = Trace.of(new double[] {100, 86_400}, new double[] {service, 1});
+            Trace load = Trace.of(new double[] {100, service + 3_600}, new double[] {service, 1});
 
             List<TargetChange> events = policy.play(load, conditions(policy, 0)).events();
 
