@@ -92,6 +92,10 @@ final class BenchMain {
         benches.put("reaction", new Reaction());
         benches.put("fleet", new Fleet());
         benches.put("calls", new Calls());
+        benches.put("kills", TroubledCalls.KILLS);
+        benches.put("failures", TroubledCalls.FAILURES);
+        benches.put("overload", TroubledCalls.OVERLOAD);
+        benches.put("hedging", TroubledCalls.HEDGING);
         benches.put("metrics-cost", new MetricsCost());
         benches.put("page", new LivePage());
         benches.put("fail-over", new FailOver());
