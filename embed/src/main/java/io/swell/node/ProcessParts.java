@@ -18,6 +18,7 @@ import io.swell.controller.ControllerSingleton;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleActor;
 import io.swell.handle.HandleRegistry;
+import io.swell.handle.HandleThreads;
 import io.swell.handle.directory.ReachabilitySource;
 import io.swell.handle.directory.ReplicaDirectoryActor;
 import io.swell.handle.reports.LoadRecorderActor;
@@ -75,6 +76,7 @@ public final class ProcessParts implements HandleRegistry {
     private final SwellSettings settings;
     private final HandlerFactories handlers;
     private final NodeMetrics metrics;
+    private final Props handleProps;
     private final ActorRef<ControllerCommand> controller;
     private final ActorRef<DirectoryCommand> directory;
     private final ActorRef<PusherCommand> pusher;
@@ -148,6 +150,7 @@ public final class ProcessParts implements HandleRegistry {
         this.settings = settings;
         this.handlers = handlers;
         this.metrics = NodeMetrics.get(system);
+        this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
         this.controller = ControllerSingleton.init(system, settings);
@@ -206,7 +209,7 @@ public final class ProcessParts implements HandleRegistry {
 
     public ActorRef<HandleCommand> spawnHandle(DeploymentId deployment) {
         HandleId id = nextHandle(deployment);
-        return spawn(handleBehavior(id), "swell-handle-" + deployment + "-" + id.number());
+        return spawn(handleBehavior(id), "swell-handle-" + deployment + "-" + id.number(), handleProps);
     }
 
     public Behavior<HandleCommand> handleBehavior(DeploymentId deployment) {

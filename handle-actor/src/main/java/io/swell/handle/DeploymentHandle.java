@@ -161,7 +161,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
                 (arrived, error) -> answer.arrive(() -> response(arrived, error, context.requestId())),
-                system.executionContext());
+                code -> HandleThreads.runAfterTurn(code, system.executionContext()));
         return answer;
     }
 
