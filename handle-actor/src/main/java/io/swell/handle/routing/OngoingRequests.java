@@ -217,7 +217,7 @@ public final class OngoingRequests {
             RequestOutcome answer = outcome.get();
             request.isStreaming = answer instanceof RequestOutcome.Completed;
             streaming += request.isStreaming ? 1 : 0;
-            score(request, request.isStreaming ? Result.ANSWERED : Result.FAILED, nowNanos);
+            running.record(request, request.isStreaming ? Result.ANSWERED : Result.FAILED, nowNanos);
             abandon(request, answer, nowNanos);
         }
     }
@@ -226,6 +226,9 @@ public final class OngoingRequests {
     public void unsendable(long id, RequestOutcome.Failure why, long nowNanos) {
         PendingRequest request = assigned.get(id);
         if (request != null) {
+            if (why instanceof Rejected) {
+                listener.happened(CallEvent.REFUSED_MEMORY);
+            }
             end(request, () -> why, nowNanos);
         }
     }
@@ -312,7 +315,7 @@ public final class OngoingRequests {
         } else if (request.isTakenBack()) {
             end(request, () -> new RequestOutcome.Expired(deployment, request.timeout(), false), nowNanos);
         } else if (request.isRunning()) {
-            score(request, Result.UNANSWERED, nowNanos);
+            running.record(request, Result.UNANSWERED, nowNanos);
             abandon(request, new RequestOutcome.Expired(deployment, request.timeout(), true), nowNanos);
         } else {
             schedule(request, nowNanos + abandonNanos);
@@ -494,10 +497,10 @@ public final class OngoingRequests {
         }
         RequestOutcome answer = outcome.get();
         if (answer instanceof RequestOutcome.Failure failure) {
-            score(request, Result.FAILED, nowNanos);
+            running.record(request, Result.FAILED, nowNanos);
             retryOrFail(request, failure, nowNanos);
         } else {
-            score(request, Result.ANSWERED, nowNanos);
+            running.record(request, Result.ANSWERED, nowNanos);
             finish(request, answer, nowNanos);
         }
     }
@@ -507,12 +510,7 @@ public final class OngoingRequests {
         if (reason != null) {
             repeat(request, reason, nowNanos);
         }
-        // An error of the handler is an answer, unless a hedge may be about to bring a better one.
-        boolean isAnswer = reason == null && failure.begun();
-        if (request.attempts != null
-                && request.others().stream()
-                        .anyMatch(other -> !isAnswer
-                                || (other.isRunning() && other.replica().isReachable()))) {
+        if (request.attempts != null && RetryPolicy.awaitsOthers(request, failure)) {
             request.attempts.failed(request.replica(), failure);
             supersede(request, nowNanos);
             endAbandoned(request, nowNanos);
@@ -543,7 +541,7 @@ public final class OngoingRequests {
             outcome = request.attempts.overall(last);
             for (PendingRequest loser : request.others()) {
                 if (loser.isRunning() && loser.id < request.id && !(last instanceof RequestOutcome.Cancelled)) {
-                    score(loser, Result.UNANSWERED, nowNanos);
+                    running.record(loser, Result.UNANSWERED, nowNanos);
                 }
                 supersede(loser, nowNanos);
             }
@@ -553,18 +551,6 @@ public final class OngoingRequests {
         long waited = request.waitNanos == PendingRequest.WAITS ? took : request.waitNanos;
         listener.answered(request.context(), outcome, waited, took);
         request.answer(outcome);
-    }
-
-    private void score(PendingRequest request, Result result, long nowNanos) {
-        long took = nowNanos - request.sentNanos;
-        request.replica().ended(result != Result.ANSWERED);
-        // Without the attempts that a hedge overtook, the percentile would fall with each hedge.
-        if (result == Result.ANSWERED || (result == Result.UNANSWERED && request.attempts != null)) {
-            running.history().times().add(took);
-        }
-        if (running.avoidsOutliers()) {
-            request.replica().score().add(result, took);
-        }
     }
 
     private void endAbandoned(PendingRequest request, long nowNanos) {

@@ -40,6 +40,17 @@ final class RetryPolicy {
         return isIdempotent(attempt, running) && (attempt.attempts == null || attempt.attempts.runs() < MOST_RUNS);
     }
 
+    /**
+     * Whether the caller of a failed attempt waits for another one. An error of the handler is an answer, unless an attempt
+     * that runs may be about to bring a better one.
+     */
+    static boolean awaitsOthers(PendingRequest failed, RequestOutcome.Failure failure) {
+        boolean isAnswer = reasonFor(failure) == null && failure.begun();
+        return failed.others().stream()
+                .anyMatch(other ->
+                        !isAnswer || (other.isRunning() && other.replica().isReachable()));
+    }
+
     /** After which time at its replica an attempt is hedged; 0 for never. */
     static long hedgeAfterNanos(PendingRequest attempt, RunningReplicas running) {
         return isIdempotent(attempt, running) && attempt.attempts == null

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.routing.ReplicaScore.Result;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
@@ -83,6 +84,19 @@ public record RunningReplicas(
                 isEmpty() ? Optional.of(detail.isEmpty() ? "its replicas cannot start" : detail) : Optional.empty();
             case UNKNOWN -> Optional.of(detail.isEmpty() ? "there is no such deployment" : detail);
         };
+    }
+
+    /** Counts how an attempt ended at its replica: for a canary, the response times and outliers. */
+    void record(PendingRequest attempt, Result result, long nowNanos) {
+        long took = nowNanos - attempt.sentNanos;
+        attempt.replica().ended(result != Result.ANSWERED);
+        // Without the attempts that a hedge overtook, the percentile would fall with each hedge.
+        if (result == Result.ANSWERED || (result == Result.UNANSWERED && attempt.attempts != null)) {
+            history.times().add(took);
+        }
+        if (avoidsOutliers()) {
+            attempt.replica().score().add(result, took);
+        }
     }
 
     boolean avoidsOutliers() {
