@@ -40,11 +40,4 @@ public final class Ratios {
     public double max() {
         return quantile(1);
     }
-
-    /** Share of figures up to this limit, 0 to 1. */
-    public double shareAtMost(double limit) {
-        return sorted.length == 0
-                ? Double.NaN
-                : DoubleStream.of(sorted).filter(figure -> figure <= limit).count() / (double) sorted.length;
-    }
 }

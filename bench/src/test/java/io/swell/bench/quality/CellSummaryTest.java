@@ -20,7 +20,6 @@ class CellSummaryTest {
         assertThat(ratios.quantile(0.9)).isEqualTo(4);
         assertThat(ratios.quantile(0.5)).isEqualTo(2);
         assertThat(ratios.max()).isEqualTo(4);
-        assertThat(ratios.shareAtMost(3)).isEqualTo(0.75);
     }
 
     @Test
@@ -35,7 +34,6 @@ class CellSummaryTest {
 
         assertThat(none.median()).isNaN();
         assertThat(none.max()).isNaN();
-        assertThat(none.shareAtMost(1)).isNaN();
         assertThat(CellSummary.of(List.of()).shareMet()).isNaN();
         assertThat(CellSummary.of(List.of()).shareOfTunableMet()).isNaN();
     }

@@ -116,14 +116,6 @@ final class Flags {
         return Optional.ofNullable(file);
     }
 
-    /** A file to read. */
-    Optional<Path> readable(String flag, @Nullable Path file) {
-        if (file != null && !(Files.isRegularFile(file) && Files.isReadable(file))) {
-            problem(flag, "must be a file that can be read", file);
-        }
-        return Optional.ofNullable(file);
-    }
-
     /** A file to write, which need not exist. */
     Optional<Path> writable(String flag, @Nullable Path file) {
         if (file != null) {

@@ -61,11 +61,6 @@ public record DemoWorkload(String configuration, List<DeploymentLoad> loads) {
                         .toList());
     }
 
-    /** A recorded workload with known column names. */
-    public static DemoWorkload replay(Path trace, double speed, int seconds, long seed) {
-        return replay(trace, Map.of(), speed, seconds, seed, said -> {});
-    }
-
     /**
      * A recorded workload on one deployment, {@code replay}.
      *

@@ -142,7 +142,10 @@ class DemoWorkloadTest {
     }
 
     private static ArrivalSchedule replay(Path trace, double speed) {
-        return DemoWorkload.replay(trace, speed, 60, 1).loads().get(0).schedule();
+        return DemoWorkload.replay(trace, Map.of(), speed, 60, 1, warning -> {})
+                .loads()
+                .get(0)
+                .schedule();
     }
 
     @Test
