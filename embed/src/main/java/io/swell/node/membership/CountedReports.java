@@ -41,7 +41,8 @@ record CountedReports(UniqueAddress self, int watchers, ToIntFunction<Member> ra
                         .add(report.subject()));
         Map<UniqueAddress, Integer> ranks = CollectionConverters.asJava(known.allMembersInDC()).stream()
                 .collect(Collectors.toMap(Member::uniqueAddress, rank::applyAsInt));
-        Set<UniqueAddress> side = OwnSide.of(self, ranks.keySet(), reports, watches(known));
+        Set<UniqueAddress> side =
+                OwnSide.of(self, ranks.keySet(), reports, watches(known).and(OwnSide.believed(reports, ranks)));
         Set<UniqueAddress> givenUp = OwnSide.givenUp(side, reports, ranks::get);
 
         Reachability counted = Reachability.empty();

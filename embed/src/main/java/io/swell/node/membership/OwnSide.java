@@ -52,6 +52,22 @@ final class OwnSide {
     }
 
     /**
+     * Whether it counts that the first member does not report the second. It does not if most members of the highest rank
+     * report the second, and the first has a lower rank: an overloaded caller may notice a loss much later than they do.
+     */
+    static <N> BiPredicate<N, N> believed(Map<N, Set<N>> reports, Map<N, Integer> ranks) {
+        int highest = ranks.values().stream().max(Integer::compare).orElse(0);
+        Set<N> deciding = new HashSet<>(ranks.keySet());
+        deciding.removeIf(member -> ranks.getOrDefault(member, 0) < highest);
+        return (member, other) -> {
+            long reporting = deciding.stream()
+                    .filter(each -> reports.getOrDefault(each, Set.of()).contains(other))
+                    .count();
+            return deciding.contains(member) || 2 * reporting <= deciding.size();
+        };
+    }
+
+    /**
      * The members that are given up where a connection within the side is broken: of two members that cannot reach each
      * other, the one of lower rank. Akka gives up both, and alone decides about members of equal rank.
      */

@@ -127,6 +127,14 @@ class CountedReportsTest {
         }
     }
 
+    @Test
+    void aBusyCallerThatHasNotNoticedALostControllerDoesNotEndTheCluster() {
+        Set<Integer> others = Set.of(1, 2, 3, 4);
+        Reports reports = reportsOfAll(others, Set.of(0), 7).with(0, 6);
+
+        assertThat(downed(Count.OWN_SIDE, 1, others, reports)).containsExactly(0);
+    }
+
     /** If this test fails, {@link CountedReports} is no longer needed. */
     @Test
     void akkasKeepMajorityDownsAllMembersAfterTwoCrashes() {
