@@ -1,44 +1,39 @@
 package io.swell.testsupport;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
-/** Ports of the loopback interface nobody listened on a moment ago. */
+/**
+ * Ports of the loopback interface that were free a moment ago. They are below those that operating systems assign, so that no
+ * other socket gets one while its node starts or restarts.
+ */
 public final class FreePorts {
+
+    private static final int FIRST = 10_000;
+    private static final int COUNT = 15_000;
+
+    /** Random at first, since several JVMs may run tests. */
+    private static int next = ThreadLocalRandom.current().nextInt(COUNT);
 
     private FreePorts() {}
 
-    public static int one() {
-        return several(1).get(0);
-    }
-
-    /** All different: they are held open together before any is given back. */
-    public static List<Integer> several(int count) {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                ServerSocket socket = new ServerSocket();
-                held.add(socket);
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    /** Another one with each call. */
+    public static synchronized int one() {
+        for (int tried = 0; tried < COUNT; tried++) {
+            try (ServerSocket socket = new ServerSocket(FIRST + next++ % COUNT, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (IOException taken) {
+                // Tries the next one.
             }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            held.forEach(FreePorts::close);
         }
+        throw new IllegalStateException("no port from " + FIRST + " on is free");
     }
 
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public static List<Integer> several(int count) {
+        return Stream.generate(FreePorts::one).limit(count).toList();
     }
 }
