@@ -28,6 +28,7 @@ class ArchitectureTest {
     @ValueSource(
             strings = {
                 "io.swell.controller.autoscaling",
+                "io.swell.controller.deploy.applied",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
                 "io.swell.controller.pace",
