@@ -14,7 +14,7 @@ final class RenameRules {
         }
     }
 
-    private static final Pattern AFFECTED = Pattern.compile("(?i)akka|swell");
+    private static final Pattern AFFECTED = Pattern.compile("(?i)akka|swell|jackson|<version>");
 
     /** Links and Akka's issue tracker have no counterpart. */
     private static final Pattern KEPT = Pattern.compile("(?i)pekko|akka-core|https?://\\S*akka|adr/\\d+-akka");
@@ -42,6 +42,7 @@ final class RenameRules {
                 new Rule("com\\.typesafe\\.akka|com\\.lightbend\\.akka\\.(management|discovery)", "org.apache.pekko"),
                 new Rule("<(akka[-a-z]*\\.version)>.*</\\1>", ""),
                 new Rule("\\bAkka 2\\.8(\\.\\d+)?", "Pekko 1.7"),
+                new Rule("(?<=Jackson |<version>)2\\.13\\.5", "2.19.2"), // the oldest Jackson that each of them brings
                 // Classes, packages and loggers. Settings have no capital letter, or a hyphen before it.
                 new Rule("\\bakka(?=(\\.[a-z][a-z0-9]*)*\\.[A-Z]|\\.\\.|\\.\")", "org.apache.pekko"),
                 new Rule("(^import (static )?|logger (name=\")?)akka\\b", "$1org.apache.pekko"),
