@@ -84,7 +84,6 @@ final class BenchMain {
     private static Map<String, Bench> benches() {
         Map<String, Bench> benches = new LinkedHashMap<>();
         benches.put("fan-in", new FanIn());
-        benches.put("handles-per-process", new HandlesPerProcess());
         benches.put("curve", new Curve());
         benches.put("drain-rate", new DrainRate());
         benches.put("idle", new Idle());

@@ -67,7 +67,7 @@ final class Curve implements Bench {
 
     private static BenchReport report(LoadCases cases, List<LoadCase> all) {
         BenchReport report = new BenchReport("curve");
-        HandlesPerProcess.method(report, cases.onOff);
+        method(report, cases.onOff);
         TextTable table = new TextTable(
                 "way", ">processes", ">handles/process", ">messages/s", ">entries/s", ">controller CPU µs/s");
         Samples rates = new Samples();
@@ -87,5 +87,17 @@ final class Curve implements Bench {
         report.table(table);
         report.must(Must.atMost("messages per process and interval, swell, maximum", "", 1.05, rates.max()));
         return report.picture(new CurvePicture(all, cases.onOff).svg());
+    }
+
+    private static void method(BenchReport report, OnOff onOff) {
+        report.line(
+                "One sender JVM emulates the processes. All handles change and are reported once per interval of 1 s.");
+        report.line(
+                "swell: each process reports to a real controller JVM, on its own timer and the pusher's schedule.");
+        report.line("per-handle: each handle sends a message to a sink actor in an identical JVM. Controller CPU: the");
+        report.line(
+                "receiver's JVM without its compiler, compared with an idle JVM and with blocks without reports. The");
+        report.line("noise of this method is " + onOff.noise().text("%.0f") + " µs/s. Medians of rounds [range].");
+        report.line("");
     }
 }
