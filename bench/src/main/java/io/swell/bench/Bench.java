@@ -1,7 +1,7 @@
 package io.swell.bench;
 
 /** A measurement that answers one question with figures. */
-interface Bench {
+public interface Bench {
 
     /**
      * Runs the bench.

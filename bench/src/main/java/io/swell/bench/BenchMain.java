@@ -1,6 +1,14 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.quality.DecisionQuality;
+import io.swell.bench.quality.DrawnLoads;
+import io.swell.bench.quality.SimulationSpeed;
+import io.swell.bench.reports.Curve;
+import io.swell.bench.reports.DrainRate;
+import io.swell.bench.reports.FanIn;
+import io.swell.bench.reports.Fleet;
+import io.swell.bench.reports.Reaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +26,7 @@ import java.util.Set;
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
  */
-final class BenchMain {
+public final class BenchMain {
 
     private static final Set<String> OPTIONS =
             Set.of("--json", "--svg", "--markdown", "--shared", "--first", "--beside");
@@ -110,9 +118,9 @@ final class BenchMain {
      *
      * @param options value of each option that has one, by its flag, such as {@code --json}
      */
-    record Call(String name, boolean quick, Map<String, String> options) {
+    public record Call(String name, boolean quick, Map<String, String> options) {
 
-        Optional<Path> file(String flag) {
+        public Optional<Path> file(String flag) {
             return Optional.ofNullable(options.get(flag)).map(Path::of);
         }
 
@@ -121,7 +129,7 @@ final class BenchMain {
          *
          * @throws BenchFailure if the value is not a whole number
          */
-        int number(String flag, int otherwise) {
+        public int number(String flag, int otherwise) {
             String value = options.getOrDefault(flag, Integer.toString(otherwise));
             try {
                 return Integer.parseInt(value);

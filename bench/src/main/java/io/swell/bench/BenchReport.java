@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Results of a bench: text to print, and figures for JSON, whose names contain the unit. */
-final class BenchReport {
+public final class BenchReport {
 
     private final String bench;
     private final List<String> text = new ArrayList<>();
@@ -21,32 +21,32 @@ final class BenchReport {
     private Optional<String> picture = Optional.empty();
     private Optional<MarkedPage> page = Optional.empty();
 
-    BenchReport(String bench) {
+    public BenchReport(String bench) {
         this.bench = bench;
     }
 
-    BenchReport line(String line) {
+    public BenchReport line(String line) {
         text.add(line);
         return this;
     }
 
-    BenchReport table(TextTable table) {
+    public BenchReport table(TextTable table) {
         text.addAll(table.lines());
         return this;
     }
 
     /** Sets the SVG that {@code --svg} writes. */
-    BenchReport picture(String svg) {
+    public BenchReport picture(String svg) {
         picture = Optional.of(svg);
         return this;
     }
 
-    Optional<String> picture() {
+    public Optional<String> picture() {
         return picture;
     }
 
     /** Sets the document that {@code --markdown} writes. */
-    BenchReport page(MarkedPage written) {
+    public BenchReport page(MarkedPage written) {
         page = Optional.of(written);
         return this;
     }
@@ -56,13 +56,13 @@ final class BenchReport {
     }
 
     /** Adds a measured figure and the limit that the design sets for it. */
-    BenchReport must(Must must) {
+    public BenchReport must(Must must) {
         musts.add(must);
         return this;
     }
 
     /** Adds a variant to the JSON. The caller puts its figures into the returned map. */
-    Map<String, Object> variant(String name) {
+    public Map<String, Object> variant(String name) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("name", name);
         variants.add(figures);

@@ -11,7 +11,7 @@ import java.util.List;
  * A Markdown document with generated parts. A bench replaces the text between the lines {@code <!-- begin NAME -->} and
  * {@code <!-- end NAME -->}, and keeps all other text.
  */
-final class MarkedPage {
+public final class MarkedPage {
 
     private final Path file;
     private final List<String> lines;
@@ -26,7 +26,7 @@ final class MarkedPage {
      *
      * @throws BenchFailure if the document cannot be read or lacks the marks of a part
      */
-    static MarkedPage read(Path file, List<String> parts) {
+    public static MarkedPage read(Path file, List<String> parts) {
         if (!Files.exists(file)) {
             return new MarkedPage(
                     file,
@@ -59,7 +59,7 @@ final class MarkedPage {
     }
 
     /** A copy of this document with new text in a part. */
-    MarkedPage with(String part, List<String> content) {
+    public MarkedPage with(String part, List<String> content) {
         requireMarked(part);
         List<String> changed = new ArrayList<>(lines.subList(0, lines.indexOf(begin(part)) + 1));
         changed.add("");
@@ -69,7 +69,7 @@ final class MarkedPage {
         return new MarkedPage(file, changed);
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(lines);
     }
 

@@ -10,13 +10,13 @@ import java.util.Map;
  * @param what name of the figure
  * @param atMost whether the limit is a maximum; otherwise it is a minimum
  */
-record Must(String what, String unit, boolean atMost, double limit, double measured) {
+public record Must(String what, String unit, boolean atMost, double limit, double measured) {
 
-    static Must atMost(String what, String unit, double limit, double measured) {
+    public static Must atMost(String what, String unit, double limit, double measured) {
         return new Must(what, unit, true, limit, measured);
     }
 
-    static Must atLeast(String what, String unit, double limit, double measured) {
+    public static Must atLeast(String what, String unit, double limit, double measured) {
         return new Must(what, unit, false, limit, measured);
     }
 

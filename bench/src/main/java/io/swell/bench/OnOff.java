@@ -18,7 +18,7 @@ import java.util.List;
  * <p>This cancels load that both JVMs have, a constant difference between them, and a steady drift of that difference.
  * {@link #noise} shows the error that remains: the same formula applied to three off blocks.
  */
-final class OnOff {
+public final class OnOff {
 
     /**
      * CPU time per second in one block, in microseconds.
@@ -27,10 +27,10 @@ final class OnOff {
      * @param otherMicros of a second JVM, which has the load in other blocks
      * @param referenceMicros of the JVM that is always idle
      */
-    record Block(double micros, double otherMicros, double referenceMicros) {
+    public record Block(double micros, double otherMicros, double referenceMicros) {
 
         /** Measures the cost of the controller; the second JVM is that of the sink. */
-        static Block ofController(Measured measured) {
+        public static Block ofController(Measured measured) {
             return new Block(
                     measured.perSecond(measured.controllerMicros()),
                     measured.perSecond(measured.idleMicros()),
@@ -49,11 +49,11 @@ final class OnOff {
 
     private final List<Block> offs = new ArrayList<>();
 
-    void addOff(Block off) {
+    public void addOff(Block off) {
         offs.add(off);
     }
 
-    int offs() {
+    public int offs() {
         return offs.size();
     }
 
@@ -63,7 +63,7 @@ final class OnOff {
      * @param before index of the off block before it; the next off block came after it
      * @param swapped whether the second JVM had the load
      */
-    double cost(Block on, int before, boolean swapped) {
+    public double cost(Block on, int before, boolean swapped) {
         return turned(on, swapped).difference()
                 - (turned(offs.get(before), swapped).difference()
                                 + turned(offs.get(before + 1), swapped).difference())
@@ -71,7 +71,7 @@ final class OnOff {
     }
 
     /** The error of this method: the cost calculated for each off block as if the load were on. */
-    Samples noise() {
+    public Samples noise() {
         Samples noise = new Samples();
         for (int i = 1; i + 1 < offs.size(); i++) {
             noise.add(offs.get(i).difference()
@@ -81,7 +81,7 @@ final class OnOff {
     }
 
     /** CPU time of the JVM without the load. */
-    Samples idle() {
+    public Samples idle() {
         Samples idle = new Samples();
         offs.forEach(off -> idle.add(off.micros()));
         return idle;

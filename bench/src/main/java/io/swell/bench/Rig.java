@@ -16,29 +16,29 @@ import java.util.function.BooleanSupplier;
  * <p>The idle controller's JVM also has the sink, an actor that receives the reports of the ways that Swell is compared
  * with, such as one message per handle.
  */
-final class Rig implements AutoCloseable {
+public final class Rig implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int PEER_HEAP_MEBIBYTES = 256;
     private static final long FEW_COMPILING_MICROS_PER_SECOND = 4_000;
 
     /** The cluster whose controller receives reports. */
-    final Site site;
+    public final Site site;
 
     /** The cluster whose controller is idle. */
     final Site twin;
 
-    final ChildJvm controller;
-    final ChildJvm idle;
-    final ChildJvm sender;
-    final int controllerPort;
+    public final ChildJvm controller;
+    public final ChildJvm idle;
+    public final ChildJvm sender;
+    public final int controllerPort;
 
     /** Both controllers have the same configuration. */
-    Rig(String overrides, int controllerHeapMebibytes, int senderHeapMebibytes) {
+    public Rig(String overrides, int controllerHeapMebibytes, int senderHeapMebibytes) {
         this(overrides, controllerHeapMebibytes, senderHeapMebibytes, overrides);
     }
 
-    Rig(String overrides, int controllerHeapMebibytes, int senderHeapMebibytes, String idleOverrides) {
+    public Rig(String overrides, int controllerHeapMebibytes, int senderHeapMebibytes, String idleOverrides) {
         int sinkPort = BenchNode.freePort();
         this.controllerPort = BenchNode.freePort();
         this.site = new Site(
@@ -57,22 +57,22 @@ final class Rig implements AutoCloseable {
     }
 
     /** See {@link Site#admit}. */
-    void admit(int first, int count) {
+    public void admit(int first, int count) {
         site.admit(first, count);
     }
 
     /** See {@link Site#admitHosts}. */
-    void admitHosts(int first, int count, boolean alsoReport) {
+    public void admitHosts(int first, int count, boolean alsoReport) {
         site.admitHosts(first, count, alsoReport);
     }
 
     /** See {@link Site#drive}. */
-    void drive(String way, double changing, long intervalMicros) {
+    public void drive(String way, double changing, long intervalMicros) {
         site.drive(way, changing, intervalMicros);
     }
 
     /** Like {@link Site#pause}, but also waits until the sink has received all messages. */
-    void pause() {
+    public void pause() {
         site.pause();
         await(
                 "the sink to receive all messages",
@@ -80,12 +80,12 @@ final class Rig implements AutoCloseable {
     }
 
     /** See {@link Site#requireEqualTotals}. */
-    void requireEqualTotals() {
+    public void requireEqualTotals() {
         site.requireEqualTotals();
     }
 
     /** Waits until the JVMs hardly compile code any more, at most for {@code limit}. The load continues. */
-    void awaitCompiled(Duration limit) {
+    public void awaitCompiled(Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         Duration step = Duration.ofSeconds(2);
         long before = compilingNanos();
@@ -104,7 +104,7 @@ final class Rig implements AutoCloseable {
     }
 
     /** Measures all JVMs for {@code length}. */
-    Measured measure(Duration length) {
+    public Measured measure(Duration length) {
         sender.ask("traffic");
         JsonNode threadsBefore = controller.ask("threads");
         Marks before = marks();
@@ -137,7 +137,7 @@ final class Rig implements AutoCloseable {
                 sender.ask("traffic"));
     }
 
-    static void sleep(Duration length) {
+    public static void sleep(Duration length) {
         try {
             Thread.sleep(length.toMillis());
         } catch (InterruptedException e) {
@@ -146,12 +146,12 @@ final class Rig implements AutoCloseable {
         }
     }
 
-    static void await(String what, BooleanSupplier condition) {
+    public static void await(String what, BooleanSupplier condition) {
         await(what, Duration.ofMillis(100), condition);
     }
 
     /** Checks the condition every {@code step}; fails after {@link #PATIENCE}. */
-    static void await(String what, Duration step, BooleanSupplier condition) {
+    public static void await(String what, Duration step, BooleanSupplier condition) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             BenchFailure.unless(System.nanoTime() < deadline, "timed out waiting for: " + what);
@@ -181,7 +181,7 @@ final class Rig implements AutoCloseable {
      * @param lost reports that were not acknowledged in time
      * @param traffic the sender's counts at the end, and the age of reports
      */
-    record Measured(
+    public record Measured(
             double seconds,
             double controllerMicros,
             double controllerCompilingMicros,
@@ -211,15 +211,15 @@ final class Rig implements AutoCloseable {
                     after.traffic());
         }
 
-        double messagesPerSecond() {
+        public double messagesPerSecond() {
             return messages / seconds;
         }
 
-        double entriesPerSecond() {
+        public double entriesPerSecond() {
             return entries / seconds;
         }
 
-        double perSecond(double micros) {
+        public double perSecond(double micros) {
             return micros / seconds;
         }
 

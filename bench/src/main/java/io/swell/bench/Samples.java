@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Measurements of one figure. */
-final class Samples {
+public final class Samples {
 
     private final List<Double> values = new ArrayList<>();
 
-    void add(double value) {
+    public void add(double value) {
         values.add(value);
     }
 
@@ -19,13 +19,13 @@ final class Samples {
     }
 
     /** The samples, each reduced by {@code less}. */
-    Samples minus(double less) {
+    public Samples minus(double less) {
         Samples samples = new Samples();
         values.forEach(value -> samples.add(value - less));
         return samples;
     }
 
-    Samples times(double factor) {
+    public Samples times(double factor) {
         Samples samples = new Samples();
         values.forEach(value -> samples.add(value * factor));
         return samples;
@@ -40,7 +40,7 @@ final class Samples {
         return samples;
     }
 
-    double median() {
+    public double median() {
         if (values.isEmpty()) {
             return Double.NaN;
         }
@@ -50,16 +50,16 @@ final class Samples {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    double max() {
+    public double max() {
         return values.isEmpty() ? Double.NaN : Collections.max(values);
     }
 
-    double min() {
+    public double min() {
         return values.isEmpty() ? Double.NaN : Collections.min(values);
     }
 
     /** Median absolute deviation: the median distance of the samples from their median. */
-    double spread() {
+    public double spread() {
         double median = median();
         Samples distances = new Samples();
         values.forEach(value -> distances.add(Math.abs(value - median)));
@@ -67,7 +67,7 @@ final class Samples {
     }
 
     /** The median, and the range in brackets. */
-    String text(String format) {
+    public String text(String format) {
         return String.format(Locale.ROOT, format + " [" + format + "–" + format + "]", median(), min(), max());
     }
 }

@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.Map;
 
 /** One cluster of two JVMs: a controller, and a sender that emulates all processes that report to it. */
-final class Site implements AutoCloseable {
+public final class Site implements AutoCloseable {
 
-    final ChildJvm controller;
-    final ChildJvm sender;
+    public final ChildJvm controller;
+    public final ChildJvm sender;
     final int controllerPort;
 
     /**
@@ -46,7 +46,7 @@ final class Site implements AutoCloseable {
     }
 
     /** Starts another node with the controller's role, which takes over when the first leaves. */
-    ChildJvm successor(String overrides, int heapMebibytes) {
+    public ChildJvm successor(String overrides, int heapMebibytes) {
         return controller("successor", BenchNode.freePort(), controllerPort, overrides, heapMebibytes);
     }
 
@@ -97,7 +97,7 @@ final class Site implements AutoCloseable {
      *
      * @param handles per process, spread evenly over the deployments
      */
-    void create(int first, int count, int handles, int deployments) {
+    public void create(int first, int count, int handles, int deployments) {
         sender.ask("create", Map.of("first", first, "count", count, "handles", handles, "deployments", deployments));
     }
 

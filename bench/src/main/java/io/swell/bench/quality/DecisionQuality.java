@@ -1,16 +1,15 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
+import io.swell.bench.Bench;
 import io.swell.bench.BenchMain.Call;
-import io.swell.bench.quality.Bound;
-import io.swell.bench.quality.CellSummary;
-import io.swell.bench.quality.Matrix;
-import io.swell.bench.quality.PublicLoads;
-import io.swell.bench.quality.QualityTables;
+import io.swell.bench.BenchReport;
+import io.swell.bench.MarkedPage;
+import io.swell.bench.quality.workload.PublicLoads;
 import java.util.Map;
 import java.util.Optional;
 
 /** Compares one untuned configuration of Swell with peers that are tuned for each cell, in the simulator. */
-final class DecisionQuality implements Bench {
+public final class DecisionQuality implements Bench {
 
     @Override
     public String question() {

@@ -1,10 +1,10 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
+import io.swell.bench.Bench;
 import io.swell.bench.BenchMain.Call;
-import io.swell.bench.quality.Bound;
-import io.swell.bench.quality.DrawnMatrix;
-import io.swell.bench.quality.Matrix;
-import io.swell.bench.quality.PublicLoads;
+import io.swell.bench.BenchReport;
+import io.swell.bench.MarkedPage;
+import io.swell.bench.quality.workload.PublicLoads;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  * The same comparison as {@link DecisionQuality}, with randomly drawn cells. It reveals constants of Swell that suit
  * only the cells of that bench.
  */
-final class DrawnLoads implements Bench {
+public final class DrawnLoads implements Bench {
 
     private static final int LOADS = 400;
     private static final int LOADS_QUICK = 40;

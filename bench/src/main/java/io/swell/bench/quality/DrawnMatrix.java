@@ -1,7 +1,10 @@
 package io.swell.bench.quality;
 
-import static io.swell.bench.quality.RateShape.scale;
+import static io.swell.bench.quality.workload.RateShape.scale;
 
+import io.swell.bench.quality.workload.PoissonArrivals;
+import io.swell.bench.quality.workload.RateShape;
+import io.swell.bench.quality.workload.Workload;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
 import java.util.ArrayList;

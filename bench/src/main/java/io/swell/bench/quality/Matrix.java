@@ -1,5 +1,7 @@
 package io.swell.bench.quality;
 
+import io.swell.bench.quality.workload.SyntheticLoad;
+import io.swell.bench.quality.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 

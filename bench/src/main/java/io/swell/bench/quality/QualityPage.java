@@ -1,8 +1,6 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
-import io.swell.bench.quality.CellResult;
-import io.swell.bench.quality.CellSummary;
-import io.swell.bench.quality.QualityTables;
+import io.swell.bench.MarkedPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

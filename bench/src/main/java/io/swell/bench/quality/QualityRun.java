@@ -1,14 +1,8 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
 import io.swell.bench.BenchMain.Call;
-import io.swell.bench.quality.Bound;
-import io.swell.bench.quality.CellJson;
-import io.swell.bench.quality.CellResult;
-import io.swell.bench.quality.Matrix;
-import io.swell.bench.quality.MatrixRun;
-import io.swell.bench.quality.PublicLoads;
-import io.swell.bench.quality.QualityTables;
-import io.swell.bench.quality.SloDeployment;
+import io.swell.bench.BenchReport;
+import io.swell.bench.quality.workload.PublicLoads;
 import java.nio.file.Path;
 import java.util.List;
 

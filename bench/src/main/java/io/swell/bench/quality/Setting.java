@@ -1,5 +1,6 @@
 package io.swell.bench.quality;
 
+import io.swell.bench.quality.workload.Workload;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
 import java.time.Duration;

@@ -1,7 +1,9 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
-import io.swell.bench.quality.Cell;
-import io.swell.bench.quality.SloDeployment;
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.Samples;
 import io.swell.cli.text.TextTable;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.simulator.Conditions;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Measures how long it takes to simulate an hour of 147,000 requests, under each policy of Swell and each baseline. */
-final class SimulationSpeed implements Bench {
+public final class SimulationSpeed implements Bench {
 
     private static final int REQUESTS = 147_000;
     private static final double SECONDS = 3_600;

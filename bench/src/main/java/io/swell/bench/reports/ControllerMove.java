@@ -1,6 +1,8 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Rig;
+import io.swell.bench.Site;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.ChildJvm;
 import java.time.Duration;

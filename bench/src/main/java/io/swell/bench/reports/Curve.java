@@ -1,5 +1,11 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.OnOff;
+import io.swell.bench.Rig;
+import io.swell.bench.Samples;
 import io.swell.bench.sender.Way;
 import io.swell.cli.text.TextTable;
 import java.time.Duration;
@@ -10,7 +16,7 @@ import java.util.List;
  * Measures how messages and the controller's CPU time grow with the number of processes and of handles per process. The
  * handles of a process belong to different deployments or all to one.
  */
-final class Curve implements Bench {
+public final class Curve implements Bench {
 
     static final int[] PROCESSES = {10, 50, 200};
     static final int[] HANDLES = {1, 10, 100, 1_000};

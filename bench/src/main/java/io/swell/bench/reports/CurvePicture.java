@@ -1,5 +1,6 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
+import io.swell.bench.OnOff;
 import io.swell.bench.chart.Figure;
 import io.swell.bench.chart.Panel;
 import io.swell.bench.chart.Series;

@@ -1,7 +1,12 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
+import io.swell.bench.Samples;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.cli.text.TextTable;
@@ -15,7 +20,7 @@ import java.util.Map;
  * is acknowledged. In one case the deployments are configured, so the controller also decides for them. In the other
  * they are not, and it only adds up their load ("fold").
  */
-final class DrainRate implements Bench {
+public final class DrainRate implements Bench {
 
     private static final int PROCESSES = 20;
     private static final int ROWS = 1_500;

@@ -1,8 +1,13 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
+import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
+import io.swell.bench.Samples;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.sender.Way;
@@ -22,7 +27,7 @@ import java.util.Map;
  * it, and is compared with both; see {@link OnOff}. A round ends with another measurement of Swell with 1 % changing:
  * that cost is the smallest, so noise affects it most.
  */
-final class FanIn implements Bench {
+public final class FanIn implements Bench {
 
     private static final long INTERVAL_MICROS = 1_000_000;
     private static final double[] CHANGING = {0.01, 0.1, 1.0};

@@ -1,8 +1,10 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
 import io.swell.bench.Rig.Measured;
+import io.swell.bench.Samples;
 import io.swell.bench.sender.Way;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.OnOff;
+import io.swell.bench.Samples;
 import io.swell.bench.sender.Way;
 import io.swell.cli.text.TextTable;
 import java.util.List;

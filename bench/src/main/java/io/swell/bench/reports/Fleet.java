@@ -1,6 +1,10 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
@@ -16,7 +20,7 @@ import java.util.Map;
  * Measures a controller with 200 emulated processes and 2,000 deployments in each: under steady load, with ten times
  * the reports, after the loss of a process, and after a fail-over to another node.
  */
-final class Fleet implements Bench {
+public final class Fleet implements Bench {
 
     private static final int PROCESSES = 200;
     private static final int DEPLOYMENTS = 2_000;

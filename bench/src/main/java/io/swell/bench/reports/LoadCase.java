@@ -1,7 +1,9 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
+import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
 import io.swell.bench.Rig.Measured;
+import io.swell.bench.Samples;
 import io.swell.bench.sender.Way;
 import java.util.ArrayList;
 import java.util.List;

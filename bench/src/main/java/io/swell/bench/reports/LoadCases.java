@@ -1,8 +1,11 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
+import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
+import io.swell.bench.Samples;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.sender.Way;

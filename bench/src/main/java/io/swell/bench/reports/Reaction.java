@@ -1,6 +1,10 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Bench;
+import io.swell.bench.BenchReport;
+import io.swell.bench.Must;
+import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
@@ -19,7 +23,7 @@ import org.HdrHistogram.Histogram;
  * Measures how fast the controller reacts to first requests for deployments without replicas. Meanwhile it receives the
  * reports of ten processes with 1,500 changing deployments each.
  */
-final class Reaction implements Bench {
+public final class Reaction implements Bench {
 
     private static final int PROCESSES = 10;
     private static final int BUSY = 1_500;

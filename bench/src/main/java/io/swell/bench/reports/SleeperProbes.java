@@ -1,5 +1,6 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
+import io.swell.bench.Rig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import java.time.Duration;

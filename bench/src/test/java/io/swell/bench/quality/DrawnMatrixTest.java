@@ -3,6 +3,9 @@ package io.swell.bench.quality;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.bench.quality.workload.PoissonArrivals;
+import io.swell.bench.quality.workload.RateShape;
+import io.swell.bench.quality.workload.Workload;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package io.swell.bench.quality;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.bench.quality.workload.Workload;
 import io.swell.simulator.Trace;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
-package io.swell.bench;
+package io.swell.bench.quality;
 
 import static io.swell.bench.quality.SampleCell.cell;
 import static io.swell.bench.quality.SampleCell.rival;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.bench.quality.CellResult;
+import io.swell.bench.MarkedPage;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.quality.workload.PoissonArrivals;
+import io.swell.bench.quality.workload.SyntheticLoad;
+import io.swell.bench.quality.workload.Workload;
 import io.swell.simulator.Trace;
 import io.swell.simulator.peers.Baseline;
 import java.util.ArrayList;

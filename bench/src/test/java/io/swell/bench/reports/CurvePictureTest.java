@@ -1,8 +1,9 @@
-package io.swell.bench;
+package io.swell.bench.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
 import io.swell.bench.Rig.Measured;
 import io.swell.bench.sender.Way;

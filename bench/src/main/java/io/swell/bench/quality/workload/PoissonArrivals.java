@@ -1,4 +1,4 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * A Poisson process with a constant rate within each second. At rate r, the gaps between requests are exponentially
  * distributed with mean 1/r. A new gap may start where the rate changes, because this distribution is memoryless.
  */
-final class PoissonArrivals {
+public final class PoissonArrivals {
 
     private PoissonArrivals() {}
 
@@ -17,7 +17,7 @@ final class PoissonArrivals {
      *
      * @param ratePerSecond requests per second, for each second
      */
-    static Trace draw(double[] ratePerSecond, ServiceLaw services, RandomGenerator random) {
+    public static Trace draw(double[] ratePerSecond, ServiceLaw services, RandomGenerator random) {
         Trace.Builder trace = new Trace.Builder();
         for (int second = 0; second < ratePerSecond.length; second++) {
             double rate = ratePerSecond[second];

@@ -1,11 +1,12 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
+import io.swell.bench.quality.DrawnMatrix;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** A kind of load over time. How often, how steeply and how far its rate changes is random. */
-record RateShape(String name, Draw draw) {
+public record RateShape(String name, Draw draw) {
 
     private static final int MINUTE = 60;
     private static final int QUARTER = 15 * MINUTE;
@@ -13,11 +14,11 @@ record RateShape(String name, Draw draw) {
 
     /** Draws a rate for each second. The unit is arbitrary: {@link DrawnMatrix} scales the rates to the volume. */
     @FunctionalInterface
-    interface Draw {
+    public interface Draw {
         double[] rates(int seconds, RandomGenerator random);
     }
 
-    static List<RateShape> all() {
+    public static List<RateShape> all() {
         return List.of(
                 new RateShape("states", RateShape::states),
                 new RateShape("batches", RateShape::batches),
@@ -30,7 +31,7 @@ record RateShape(String name, Draw draw) {
     }
 
     /** Draws a number between the two; its logarithm is uniformly distributed. */
-    static double scale(RandomGenerator random, double from, double to) {
+    public static double scale(RandomGenerator random, double from, double to) {
         return from * Math.pow(to / from, random.nextDouble());
     }
 

@@ -1,4 +1,4 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
 import io.swell.cli.table.Table;
 import io.swell.simulator.Trace;

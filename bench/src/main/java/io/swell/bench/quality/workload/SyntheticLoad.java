@@ -1,4 +1,4 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
 import io.swell.simulator.trace.ServiceLaw;
 import java.util.Arrays;
@@ -10,9 +10,9 @@ import java.util.random.RandomGenerator;
  * Random loads, each of which is difficult in one respect. Rates are requests per second. Service times are log-normal
  * with mean 1 s and coefficient of variation 1, so a rate is also the average number of busy slots.
  */
-final class SyntheticLoad {
+public final class SyntheticLoad {
 
-    static final ServiceLaw SERVICES = ServiceLaw.parse("lognormal:mean=1s,cv=1");
+    public static final ServiceLaw SERVICES = ServiceLaw.parse("lognormal:mean=1s,cv=1");
 
     private static final int HOUR = 3_600;
     private static final int MINUTE = 60;
@@ -20,7 +20,7 @@ final class SyntheticLoad {
 
     private SyntheticLoad() {}
 
-    static List<Workload> all() {
+    public static List<Workload> all() {
         return List.of(
                 random("silence", SyntheticLoad::burstsFromSilence),
                 random("flash", random -> rates(HOUR, t -> t >= 20 * MINUTE && t < 30 * MINUTE ? 80 : 8)),

@@ -1,4 +1,4 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
 import io.swell.simulator.Trace;
 import java.util.SplittableRandom;

@@ -1,4 +1,4 @@
-package io.swell.bench.quality;
+package io.swell.bench.quality.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

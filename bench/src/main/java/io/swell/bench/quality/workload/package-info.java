@@ -1,0 +1,5 @@
+/** The loads on which decisions are compared: recorded ones, and generated ones. */
+@NullMarked
+package io.swell.bench.quality.workload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Benches of load reports: their cost, and how fast the controller reacts to them. */
+@NullMarked
+package io.swell.bench.reports;
+
+import org.jspecify.annotations.NullMarked;
