@@ -86,10 +86,18 @@ public final class Joining {
                                         "This node is in no cluster after {} s, so it runs no replicas and answers no calls: {}",
                                         delay.toSeconds(),
                                         reason(system));
-                                Toolkit.reportOtherSeeds(system);
                             }
                         },
                         system.executionContext());
+    }
+
+    /** Whether this node is in no cluster yet, and has the other one as a seed node. */
+    static boolean waitsFor(ActorSystem<?> system, Address other) {
+        return isOutside(Cluster.get(system))
+                && system.settings()
+                        .config()
+                        .getStringList("akka.cluster.seed-nodes")
+                        .contains(other.toString());
     }
 
     private static String reason(ActorSystem<?> system) {

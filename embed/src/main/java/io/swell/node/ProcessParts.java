@@ -106,6 +106,7 @@ public final class ProcessParts implements HandleRegistry {
                 new LeavingTime(Duration.ofNanos(shutdown.timeout(phase).toNanos()), config);
         ProcessParts parts = new ProcessParts(system, settings, handlers, time);
         Joining.warnIfOutside(system);
+        OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);
         DifferingFile.warn(system, settings.deployments(), parts.controller, parts.directory);
         if (parts.host.isPresent()) {

@@ -1,27 +1,14 @@
 package io.swell.node;
 
-import akka.actor.ActorIdentity;
-import akka.actor.ActorPath;
-import akka.actor.Address;
-import akka.actor.AddressFromURIString;
-import akka.actor.Identify;
-import akka.actor.RootActorPath;
-import akka.actor.typed.ActorSystem;
-import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Swell is built for Akka and for Pekko. Finds jars, settings and nodes that belong to the other of the two. */
+/** Swell is built for Akka and for Pekko. Finds jars and settings that belong to the other of the two. */
 final class Toolkit {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Toolkit.class);
 
     static final String OWN = "Akka";
 
@@ -31,9 +18,8 @@ final class Toolkit {
     /** Begins the other's settings and addresses. */
     static final String OTHER_PREFIX = OTHER.toLowerCase(Locale.ROOT);
 
-    private static final String NO_MIX = "nodes with Akka and with Pekko cannot form one cluster (docs/pekko.md)";
+    static final String NO_MIX = "nodes with Akka and with Pekko cannot form one cluster (docs/pekko.md)";
     private static final String SEEDS = "akka.cluster.seed-nodes";
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
 
     /** A node that ignored one of these would run, but outside of its cluster or without TLS. */
     private static final List<String> KEYS_OF_A_NODE = List.of(
@@ -82,26 +68,5 @@ final class Toolkit {
     /** Without the protocol of addresses, so that one file can have the settings for both. */
     private static String value(Config config, String key) {
         return config.hasPath(key) ? config.getAnyRef(key).toString().replaceAll("\\w+://", "") : "";
-    }
-
-    /**
-     * Logs an error for each seed node that runs the other one. Such a node ignores this one, unless it is addressed with its
-     * own protocol. Others log that address as unknown, so this is only for a node that no seed node has admitted.
-     */
-    static void reportOtherSeeds(ActorSystem<?> system) {
-        for (String seed : system.settings().config().getStringList(SEEDS)) {
-            Address own = AddressFromURIString.parse(seed);
-            if (own.equals(system.address())) {
-                continue;
-            }
-            Address others = own.copy(OTHER_PREFIX, own.system(), own.host(), own.port());
-            ActorPath guardian = new RootActorPath(others, "/").child("system");
-            Patterns.ask(system.classicSystem().actorSelection(guardian), new Identify(seed), ANSWER_TIMEOUT)
-                    .thenAccept(answer -> ((ActorIdentity) answer)
-                            .getActorRef()
-                            .filter(actor -> actor.path().address().equals(others))
-                            .ifPresent(actor -> LOG.error(
-                                    "The seed node {} runs {}, this node {}: {}", own.hostPort(), OTHER, OWN, NO_MIX)));
-        }
     }
 }
