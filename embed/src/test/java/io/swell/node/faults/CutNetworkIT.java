@@ -112,6 +112,7 @@ class CutNetworkIT {
 
     private static NodeProcess startAgain(FaultCluster cluster, NodeProcess ended, String roles) {
         NodeProcess node = cluster.startAgain(ended, roles);
+        cluster.awaitReporting(node); // several JVMs that start at once can miss their heartbeats
         node.load(1);
         return node;
     }
