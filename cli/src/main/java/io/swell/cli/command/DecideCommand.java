@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
             "  out  {\"at\": 12.5, \"desired\": 20.0, \"target\": 4, \"reason\": \"...\"}",
             "at: seconds. ongoing: requests, averaged over the look-back period; or instead",
             "load: requests ongoing from now until the next line, which are averaged for you.",
-            "Defaults: queued is 0, target is the last decision, and running is the target."
+            "Defaults: queued is 0, target is the last decision, and running is the target.",
+            "Decisions that are due between two lines are made too, unless the second has a target."
         })
 final class DecideCommand implements Callable<Integer> {
 
@@ -54,11 +55,13 @@ final class DecideCommand implements Callable<Integer> {
             throw new BadInput(List.of(CheckedFiles.keyOf(chosen) + "autoscaling." + problem));
         });
         DecisionDryRun dryRun = new DecisionDryRun(chosen);
-        new DecisionLines(step -> answer(dryRun.decide(step)), streams.out()).answerAll(streams.in());
+        new DecisionLines(step -> answer(dryRun, step), streams.out()).answerAll(streams.in());
         return ExitCode.OK;
     }
 
-    private static Answer answer(Decision decision) {
+    private static Answer answer(DecisionDryRun dryRun, DecisionDryRun.Step step) {
+        dryRun.catchUp(step);
+        Decision decision = dryRun.decide(step);
         return new Answer(decision.desired(), decision.target(), DecisionText.of(decision));
     }
 }

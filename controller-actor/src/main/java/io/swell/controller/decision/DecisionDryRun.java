@@ -10,6 +10,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the controller would decide for one deployment, step by step and without a cluster: a {@link DeploymentScaler}
@@ -19,7 +20,14 @@ public final class DecisionDryRun {
 
     private static final Coverage ALL_REPORT = Coverage.complete(1);
 
+    /** The controller's default {@code control-loop-interval}. */
+    private static final long SHORTEST_PAUSE_MICROS = 100_000;
+
+    /** Between two steps; more than a day of one a second. */
+    private static final int MOST_EVALUATIONS = 100_000;
+
     private final DeploymentScaler state;
+    private @Nullable Step last;
     private double integral;
     private double load;
     private long lastMicros;
@@ -61,11 +69,32 @@ public final class DecisionDryRun {
             OptionalInt running,
             OptionalInt target) {}
 
+    /**
+     * Makes the decisions that are due before a step, with the load of the last one, as the controller's timer would. None are
+     * made if the step has a target, since that says what happened meanwhile.
+     */
+    public void catchUp(Step next) {
+        @Nullable Step held = last;
+        if (held == null || next.target().isPresent()) {
+            return;
+        }
+        long until = Math.round(next.at() * 1e6);
+        for (int i = 0; i < MOST_EVALUATIONS; i++) {
+            long due = Math.max(state.dueMicros(), lastMicros + SHORTEST_PAUSE_MICROS);
+            if (due >= until) {
+                return;
+            }
+            decide(new Step(
+                    due / 1e6, held.ongoing(), held.load(), held.queued(), held.running(), OptionalInt.empty()));
+        }
+    }
+
     /** Decides as the controller would, and remembers it for the next step. */
     public Decision decide(Step step) {
         long now = Math.round(step.at() * 1e6);
         integral += load * (now - lastMicros);
         lastMicros = now;
+        last = step;
         load = step.ongoing().orElseGet(() -> step.load().orElseThrow());
         step.target().ifPresent(state::adopt);
         int running = step.running().orElse(state.target());

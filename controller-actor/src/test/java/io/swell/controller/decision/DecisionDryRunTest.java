@@ -105,4 +105,17 @@ class DecisionDryRunTest {
     private static OptionalDouble none() {
         return OptionalDouble.empty();
     }
+
+    @Test
+    void makesTheDecisionsThatAreDueBetweenTwoSteps() {
+        DecisionDryRun dryRun = of(deployment().initial(1).lookBack(10).delays(30, 600));
+        dryRun.decide(load(0, 2));
+        dryRun.decide(load(20, 40));
+
+        dryRun.catchUp(load(200, 40));
+
+        Decision decision = dryRun.decide(load(200, 40));
+        assertThat(decision.before()).isEqualTo(20);
+        assertThat(decision.target()).isEqualTo(20);
+    }
 }
