@@ -44,20 +44,10 @@ public final class Table {
     /** Excel's first line with the separator. */
     private static final Pattern HINT = Pattern.compile("\"?sep=(.)\"?\\R.*", Pattern.DOTALL);
 
-    /** The common log format of web servers, which has no header. Other columns may follow. */
-    private static final Pattern ACCESS_LOG =
-            Pattern.compile("\\S+ \\S+ \\S+ \\[\\d{2}/\\p{Alpha}{3}/\\d{4}:[^\\]]+\\] \".*", Pattern.DOTALL);
-
-    private static final List<String> ACCESS_LOG_COLUMNS =
-            List.of("host", "identity", "user", "arrival", "zone", "request", "status", "bytes");
-
-    /** Its time, as in [27/Oct/2024:02:30:00 +0200], contains a separator; the zone is in the next column. */
-    private static final int ACCESS_LOG_ARRIVAL = ACCESS_LOG_COLUMNS.indexOf("arrival");
-
     private final String source;
     private final char separator;
     private final List<String> header;
-    private final boolean isAccessLog;
+
     private final List<CsvRecord> sample;
     private final LatestLine text;
     private final Iterator<CsvRecord> records;
@@ -76,15 +66,14 @@ public final class Table {
         this.source = source;
         this.separator = separator;
         this.header = header;
-        this.isAccessLog = header.equals(ACCESS_LOG_COLUMNS);
+
         this.sample = first.stream().skip(above).filter(this::isData).toList();
-        boolean hasRowNames = above > 0
-                && separator != ','
+        boolean hasRowNames = separator != ','
                 && !sample.isEmpty()
                 && sample.stream().allMatch(each -> each.getFieldCount() == header.size() + 1);
         this.unnamed = hasRowNames ? 1 : 0;
         this.text = new LatestLine(text);
-        this.records = csv(separator, this.text, isAccessLog).iterator(); // the last line of a log may be half written
+        this.records = csv(separator, this.text, false).iterator();
         for (int i = 0; i < above; i++) {
             latest = records.next();
         }
@@ -107,9 +96,7 @@ public final class Table {
             String found = beginning.startsWith("PK") ? "a workbook or a ZIP archive" : "binary data";
             throw BadInput.at(source, 1, "table", "must be text (CSV)", found);
         }
-        if (ACCESS_LOG.matcher(beginning).matches()) {
-            return new Table(source, ' ', ACCESS_LOG_COLUMNS, sample.rows(' '), 0, text);
-        }
+
         Matcher hint = HINT.matcher(beginning);
         for (char separator : hint.matches() ? List.of(hint.group(1).charAt(0)) : SEPARATORS) {
             List<CsvRecord> first = sample.rows(separator);
@@ -313,8 +300,7 @@ public final class Table {
 
     private String cell(CsvRecord record, int column) {
         int field = column + unnamed;
-        String cell = field < record.getFieldCount() ? record.getField(field).strip() : "";
-        return isAccessLog && column == ACCESS_LOG_ARRIVAL ? (cell + " " + cell(record, column + 1)).strip() : cell;
+        return field < record.getFieldCount() ? record.getField(field).strip() : "";
     }
 
     /**

@@ -2,6 +2,7 @@ package io.swell.cli.table;
 
 import io.swell.simulator.NumberColumn;
 import io.swell.simulator.Trace;
+import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -119,6 +120,25 @@ final class TimedNumbers {
         numbers.set(index, number);
     }
 
+    /** Whether times count from 1970. */
+    boolean hasDates() {
+        return origin > LONGEST * SECOND;
+    }
+
+    /** Moves each time back by its number, in seconds: from the end of a request to its arrival. */
+    void moveToArrivals() {
+        for (int i = 0; i < size(); i++) {
+            times.set(i, nanos(i) - number(i) * SECOND);
+        }
+        sort(0, size());
+    }
+
+    void replaceNumbers(DoubleSupplier others) {
+        for (int i = 0; i < size(); i++) {
+            numbers.set(i, others.getAsDouble());
+        }
+    }
+
     boolean hasFractions() {
         return IntStream.range(0, size()).anyMatch(i -> number(i) != Math.rint(number(i)));
     }
@@ -133,7 +153,7 @@ final class TimedNumbers {
      * times are exact. Those that do not count from 1970 always are.
      */
     double tick() {
-        double tick = origin > LONGEST * SECOND && hasRepeatedTimes() ? MINUTE : 0;
+        double tick = hasDates() && hasRepeatedTimes() ? MINUTE : 0;
         for (int i = 0; i < size() && tick > 0; i++) {
             double time = origin % (long) MINUTE + nanos(i);
             tick = time % tick == 0 ? tick : time % SECOND == 0 ? SECOND : 0;

@@ -22,6 +22,7 @@ final class TraceCells {
     private static final double SECONDS_PER_GENERATED_TOKEN = 0.03;
     private static final double MOST_TOKENS = 1e8;
     private static final double MOST_REQUESTS = 1e9;
+    private static final double LARGEST_TOTAL = 1e15;
 
     private static final Set<String> NOTHING = Set.of("", "-", "nan", "null", "na", "n/a");
 
@@ -84,7 +85,8 @@ final class TraceCells {
 
     /** A number of requests, or a rate. Spreadsheets and monitoring leave a cell empty, or write NaN, for no requests. */
     DoubleSupplier requests(Column column) {
-        DoubleSupplier number = number(column, 1, MOST_REQUESTS, "");
+        DoubleSupplier number =
+                number(column, 1, column.meaning() == Meaning.TOTAL ? LARGEST_TOTAL : MOST_REQUESTS, "");
         return () -> {
             if (!NOTHING.contains(table.cell(column.index()).toLowerCase(Locale.ROOT))) {
                 return number.getAsDouble();

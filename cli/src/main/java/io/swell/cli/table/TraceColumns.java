@@ -27,6 +27,8 @@ final class TraceColumns {
         REQUESTS("requests requestcount numrequests count calls hits invocations queries reqs req"),
         RATE("rate requestrate rps qps reqps throughput"),
         VALUE("value valuea"),
+        /** A running total of requests. */
+        TOTAL("requeststotal httprequeststotal nginxhttprequeststotal cumulativerequests"),
         CONTEXT("contexttokens inputtokens prompttokens requesttokens inputlength"),
         GENERATED("generatedtokens outputtokens completiontokens responsetokens outputlength");
 
@@ -154,13 +156,18 @@ final class TraceColumns {
 
     /** The column with the number of requests, or their rate. */
     Optional<Column> counts() {
-        return find(Meaning.RATE).or(() -> find(Meaning.REQUESTS)).or(() -> find(Meaning.VALUE));
+        return find(Meaning.RATE)
+                .or(() -> find(Meaning.REQUESTS))
+                .or(() -> find(Meaning.VALUE))
+                .or(() -> find(Meaning.TOTAL));
     }
 
     /** Whether a row has a number of requests, and not a single one. */
     boolean areCounts() {
         return has(Meaning.START)
-                && (has(Meaning.REQUESTS) || has(Meaning.RATE) || (has(Meaning.VALUE) && !hasService()));
+                && (has(Meaning.REQUESTS)
+                        || has(Meaning.RATE)
+                        || ((has(Meaning.VALUE) || has(Meaning.TOTAL)) && !hasService()));
     }
 
     /** Whether service times are given, or follow from other columns. */

@@ -6,6 +6,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RequestLimit;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.text.DecimalFormat;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -22,7 +24,7 @@ import java.util.random.RandomGenerator;
 /**
  * Makes a trace of a table, in four steps: {@link InputDecoder} makes text of bytes, {@link Table} rows of text, {@link
  * TraceCells} times and numbers of cells, and this class requests of those. A row is one request, or a number of
- * requests.
+ * requests. An {@link AccessLog} takes the place of the two steps in the middle.
  */
 final class TraceReader {
 
@@ -66,11 +68,17 @@ final class TraceReader {
      * @throws BadInput naming line, column, rule and value where something is wrong
      */
     LoadedTrace read(InputStream bytes) throws IOException {
-        Table table = Table.open(
-                source, InputDecoder.text(bytes), header -> columns(header).isTrace(), HEADER_RULE);
+        BufferedReader text = InputDecoder.text(bytes);
+        Optional<AccessLog> log = AccessLog.recognise(text);
+        if (log.isPresent()) {
+            return logged(log.get());
+        }
+        Table table = Table.open(source, text, header -> columns(header).isTrace(), HEADER_RULE);
         requireNamedColumns(table.header());
         TraceColumns columns = columns(table.header());
-        requireLawWhereNeeded(columns);
+        if (!columns.hasService() || columns.areCounts()) {
+            requireLaw();
+        }
         TraceCells cells = new TraceCells(table, columns, warnings);
         return columns.areCounts() ? counted(table, columns, cells) : listed(table, columns, cells);
     }
@@ -91,10 +99,7 @@ final class TraceReader {
         }
     }
 
-    private void requireLawWhereNeeded(TraceColumns columns) {
-        if (columns.hasService() && !columns.areCounts()) {
-            return;
-        }
+    private void requireLaw() {
         if (options.service().isEmpty()) {
             throw BadInput.of("--service", "must be given for a trace without service times", null);
         }
@@ -105,6 +110,39 @@ final class TraceReader {
 
     private double drawService() {
         return options.service().orElseThrow().draw(random);
+    }
+
+    /** A line is a request. A law of service times replaces the logged durations, which may include waiting. */
+    private LoadedTrace logged(AccessLog log) throws IOException {
+        LogFormat format = log.format();
+        boolean draws = format == LogFormat.COMMON || options.service().isPresent();
+        if (draws) {
+            requireLaw();
+        } else if (format == LogFormat.APACHE) {
+            warnings.accept(
+                    "the last number of a line is read as microseconds (%D); if it is something else, give --service");
+        }
+        TimedNumbers requests = new TimedNumbers(limit.most());
+        log.readInto(requests, warnings);
+        limit.check(source, requests.count());
+        double tick = Math.min(SECOND, requests.sorted().tick());
+        if (tick > 0) {
+            requests.spread(tick, random);
+        }
+        if (format.logsTheEnd()) {
+            requests.moveToArrivals();
+        }
+        if (draws) {
+            requests.replaceNumbers(this::drawService);
+        }
+        String times = format == LogFormat.COMMON
+                ? " without durations, times read as arrivals (nginx logs ends)"
+                : ", which has the " + (format.logsTheEnd() ? "end" : "arrival") + " of each request";
+        double start = requests.nanos(0);
+        return new LoadedTrace(
+                requests.toTrace(start).startingAt(requests.epochMillis(start)),
+                "access log of " + format.server() + times + (tick > 0 ? ", spread evenly within each second" : ""),
+                !draws);
     }
 
     /** A row is a request. */
@@ -127,11 +165,21 @@ final class TraceReader {
         Column column = columns.counts().orElseThrow();
         TimedNumbers rows = rows(table, columns, cells.time(), cells.requests(column));
         if (rows.hasRepeatedTimes()) {
+            if (column.meaning() == Meaning.TOTAL) {
+                throw BadInput.of(source, "must have one running total at a time", "several rows with the same time");
+            }
             warnings.accept("several rows have the same time; their requests add up");
         }
         double step = CountedRequests.step(rows);
         String name = table.header().get(column.index());
         boolean isNamed = options.columns().containsValue(name);
+        if (column.meaning() == Meaning.TOTAL
+                || (!isNamed && column.meaning() != Meaning.RATE && seemsTotal(rows, name))) {
+            return spread(
+                    new CountedRequests(RunningTotals.increases(rows, step, limit.most()), step, 0),
+                    rows,
+                    "a running total every " + seconds(step));
+        }
         boolean isOpen = column.meaning() == Meaning.VALUE
                 || (column.meaning() == Meaning.REQUESTS && !isNamed && rows.hasFractions());
         boolean isRate = column.meaning() == Meaning.RATE || (isOpen && step != SECOND);
@@ -140,13 +188,31 @@ final class TraceReader {
                     + " takes it as the requests of " + seconds(step));
         }
         double unit = column.seconds() > 0 ? column.seconds() * SECOND : SECOND;
-        CountedRequests counts = new CountedRequests(rows, step, isRate ? unit : 0);
+        return spread(
+                new CountedRequests(rows, step, isRate ? unit : 0),
+                rows,
+                (isRate ? "a rate for each " : "counts per ") + seconds(step));
+    }
+
+    /** A table without dates was not measured, so growing numbers in it are more likely a ramp. */
+    private boolean seemsTotal(TimedNumbers rows, String name) {
+        if (!RunningTotals.areLikely(rows)) {
+            return false;
+        }
+        warnings.accept(
+                rows.hasDates()
+                        ? name + " is read as a running total; --column requests=" + name + " takes it as counts"
+                        : name + " keeps growing; if it is a running total, give --column requests_total=" + name);
+        return rows.hasDates();
+    }
+
+    private LoadedTrace spread(CountedRequests counts, TimedNumbers rows, String reading) {
         limit.check(source, counts.total());
         TimedNumbers requests = new TimedNumbers(limit.most());
         counts.spread(requests, this::drawService, random);
         return new LoadedTrace(
                 requests.toTrace(counts.start()).startingAt(rows.epochMillis(counts.start())),
-                (isRate ? "a rate for each " : "counts per ") + seconds(step) + ", spread evenly",
+                reading + ", spread evenly",
                 false);
     }
 

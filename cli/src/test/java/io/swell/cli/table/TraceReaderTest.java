@@ -387,7 +387,7 @@ class TraceReaderTest {
 
         LoadedTrace loaded = load(text, LAW, Map.of());
 
-        assertThat(loaded.reading()).isEqualTo("one request a line, spread evenly within each second");
+        assertThat(loaded.reading()).endsWith(", spread evenly within each second");
         assertThat(arrivals(loaded.trace())).hasSize(2_000).isSorted().doesNotHaveDuplicates();
         assertThat(loaded.trace().arrival(1_999)).isBetween(19.5, 20.0);
     }
@@ -585,5 +585,62 @@ class TraceReaderTest {
         assertThatThrownBy(() -> ServiceLaw.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("must be lognormal:mean=TIME,cv=NUMBER");
+    }
+
+    /** Each request arrived at 08:15:30 UTC and took 2 s. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "::1 - - [05/Jun/2025:10:15:32 +0200] \"GET /a HTTP/2.0\" 200 7 \"-\" \"Bot 9.999 (x)\" 2.000 1.998",
+                "::1 - - [05/Jun/2025:08:15:32 +0000] \"GET /a HTTP/2.0\" 200 7 \"-\" \"x\" uct=\"0.001\" rt=\"2.000\"",
+                "::1 - - [05/Jun/2025:08:15:32 +0000] \"GET /?a= HTTP/1.1\" 200 7 \"-\" \"x\" 81 2.000 [shop-80] [] 10.1.2.100:80 7 1.999 200 f3",
+                "shop:443 ::1 - ann [05/Jun/2025:08:15:30 +0000] \"GET /a HTTP/1.1\" 304 - \"-\" \"a \\\" 1.234 b\" 2000000",
+                "::1 - - [05/Jun/2025:08:15:30 +0000] \"GET /a HTTP/1.1\" 200 7 \"-\" \"-\" 41 \"shop@docker\" \"http://10.0.0.2\" 2000ms",
+                "[2025-06-05T08:15:30.000Z] \"GET /a HTTP/2\" 503 UF 0 91 2000 - \"-\" \"x\" \"id\" \"shop\" \"10.0.0.2:80\"",
+                "[2025-06-05T08:15:30.000Z] \"GET /a HTTP/2\" 200 - via_upstream - \"-\" 0 91 2000 1999 \"-\" \"x\"",
+                "h2 2025-06-05T08:15:32.000000Z app/a/1 10.0.0.1:9 10.0.0.2:80 0.5 1.5 0.0 200 200 1 2 \"GET / HTTP/2.0\"",
+                "h2 2025-06-05T08:15:32Z app/a/1 10.0.0.1:9 - -1 -1 -1 504 - 1 2 \"GET /\" 0 2025-06-05T08:15:30Z \"forward\"",
+                "10.0.0.1:9 [05/Jun/2025:08:15:30.000] in~ shop/a 10/700/1/1990/2710 200 7 - - ---- 1/1/0/0/0 0/3 \"GET /\"",
+                "{\"time_iso8601\":\"2025-06-05T10:15:32+02:00\",\"request_time\":\"2.000\"}",
+                "{\"start_time\":\"2025-06-05T08:15:30.000Z\",\"duration\":\"2000\"}",
+                "{\"ts\":1749111332.0,\"duration\":2}",
+                "{\"StartLocal\":\"2025-06-05T04:15:30-04:00\",\"Duration\":2000000000}"
+            })
+    void readsArrivalAndDurationFromAccessLogsAndSkipsOtherLines(String line) throws IOException {
+        Trace trace = read(
+                "server started\r\n" + line + "\r\n\n{\"ts\":1749111333,\"msg\":\"bye\"}\n" + line.substring(0, 19));
+
+        assertThat(Instant.ofEpochMilli(trace.startMillis())).isEqualTo("2025-06-05T08:15:30Z");
+        assertThat(services(trace)).containsExactly(2);
+        assertThat(warnings).anyMatch(warning -> warning.matches("skipped 3 of 5 lines .* the first is line 1"));
+    }
+
+    @Test
+    void aLawReplacesTheDurationsOfALog() throws IOException {
+        LoadedTrace loaded = load("{\"ts\":1749111332,\"duration\":2}", "lognormal:mean=1s,cv=0", Map.of());
+
+        assertThat(services(loaded.trace())).containsExactly(1);
+        assertThat(loaded.hasService()).isFalse();
+    }
+
+    @Test
+    void recognisesARunningTotalWithARestart() throws IOException {
+        String table = IntStream.range(0, 100)
+                .mapToObj(i -> (1_749_111_300 + 10 * i) + "," + (i < 60 ? 900 + 7 * i : 7 * (i - 59)))
+                .collect(Collectors.joining("\n", "time,hits\n", ""));
+
+        assertThat(load(table, LAW, Map.of()).trace().size()).isEqualTo(99 * 7);
+        assertThat(warnings)
+                .containsExactly("hits is read as a running total; --column requests=hits takes it as counts");
+        assertThat(load(table, LAW, Map.of("requests", "hits")).trace().size()).isGreaterThan(60 * 900);
+    }
+
+    @Test
+    void sharesTheRequestsOfAMissedReading() throws IOException {
+        Trace trace = load("second,requests_total\n0,5000000000\n10,5000000004\n20,\n30,5000000012\n", LAW, Map.of())
+                .trace();
+
+        assertThat(Arrays.stream(arrivals(trace)).mapToInt(at -> (int) at / 10))
+                .containsExactly(0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2);
     }
 }
