@@ -6,6 +6,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaCounts;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.history.ArrivalPeriods;
 import io.swell.controller.history.ClusterSample;
 import io.swell.controller.history.DeploymentSample;
 import io.swell.controller.history.DeploymentSample.Levels;
@@ -36,6 +37,9 @@ final class HistoryWriter {
         final DeploymentLoad load;
         Requests requests;
 
+        /** The counter at the end of the last of the {@link ArrivalPeriods}. */
+        long arrivals;
+
         @Nullable
         Levels levels;
 
@@ -47,6 +51,7 @@ final class HistoryWriter {
             this.deployment = load.id();
             this.load = load;
             this.requests = counted(load);
+            this.arrivals = load.arrivals();
             read(nowMicros);
         }
 
@@ -69,11 +74,16 @@ final class HistoryWriter {
     private final DeployedSpecs specs;
     private final StatusBoard status;
     private final long wallOffsetMicros;
+    private final ArrivalPeriods periods;
+    private final List<ClusterSample.Arrivals> arrivals = new ArrayList<>();
     private List<Published> deployments = List.of();
     private List<DeploymentId> deployed = List.of();
     private long publishedMicros;
     /** {@link StatusBoard#news} at the last reading of all deployments. */
     private long readNews = -1;
+
+    /** The same when arrivals were last counted. */
+    private long countedNews = -1;
     /** The same of the processes with load: that of one that is gone ends without a message. */
     private @Nullable Reporters readReporters;
 
@@ -86,6 +96,7 @@ final class HistoryWriter {
         this.status = state.status();
         this.wallOffsetMicros = wallOffsetMicros;
         this.publishedMicros = nowMicros;
+        this.periods = new ArrivalPeriods(wallOffsetMicros, nowMicros);
         followDeployments(nowMicros);
     }
 
@@ -108,6 +119,9 @@ final class HistoryWriter {
 
     /** To be called after each turn. */
     void write(long nowMicros) {
+        if (periods.endsAt(nowMicros)) {
+            countArrivals(autoscaler.load().oldestReportMicros(nowMicros));
+        }
         if (nowMicros - publishedMicros < INTERVAL_MICROS || !fleet.isComplete()) {
             return;
         }
@@ -121,9 +135,34 @@ final class HistoryWriter {
                 addIfChanged(each, nowMicros, changed);
             }
         }
-        ClusterSample sample = new ClusterSample(wallMillis(publishedMicros), wallMillis(nowMicros), changed);
+        ClusterSample sample = new ClusterSample(
+                wallMillis(publishedMicros),
+                wallMillis(nowMicros),
+                changed,
+                List.copyOf(arrivals),
+                fleet.takeColdStarts());
+        arrivals.clear();
         publishedMicros = nowMicros;
         system.eventStream().tell(new EventStream.Publish<>(sample));
+    }
+
+    private void countArrivals(long reportedMicros) {
+        if (!periods.endsAt(reportedMicros)) {
+            return;
+        }
+        long fromMillis = periods.endMillis();
+        periods.end(reportedMicros);
+        if (status.news() == countedNews) {
+            return;
+        }
+        countedNews = status.news();
+        for (Published each : deployments) {
+            long requests = each.load.arrivals() - each.arrivals;
+            if (requests > 0) {
+                each.arrivals += requests;
+                arrivals.add(new ClusterSample.Arrivals(each.deployment, fromMillis, periods.endMillis(), requests));
+            }
+        }
     }
 
     private void addIfChanged(Published last, long nowMicros, List<DeploymentSample> changed) {

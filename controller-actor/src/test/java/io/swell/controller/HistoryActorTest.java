@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.cluster.typed.Cluster;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
@@ -19,7 +20,9 @@ import io.swell.shared.protocol.HistoryCommand.GetHistory;
 import io.swell.shared.protocol.LoadColumns;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PackedLoad;
+import io.swell.shared.protocol.ReplayHistory;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -146,5 +149,25 @@ class HistoryActorTest {
         pass(3, controller);
 
         await(keeper, latest -> assertThat(latest.found()).isEmpty());
+    }
+
+    @Test
+    void returnsArrivalsAndServiceTimesForAReplay() {
+        ActorRef<HistoryCommand> keeper = startHistory();
+        ActorRef<ControllerCommand> controller = startController(keeper);
+        ServiceTimes times = new ServiceTimes(ECHO, 0.004, new int[] {0, 4});
+
+        keeper.tell(new HistoryCommand.KeepCopy(
+                List.of(), List.of(), List.of(new HistoryCommand.Served(1, List.of(times)))));
+        cluster.push(controller, nineQueuedAfter(3));
+        pass(3, controller);
+        await(keeper, latest -> assertThat(latest.found().get(0).total(Measure.ARRIVALS))
+                .isPositive());
+        keeper.tell(GetHistory.forReplay(ECHO, asker.getRef()));
+
+        ReplayHistory replay =
+                asker.receiveMessage(Duration.ofSeconds(20)).replays().get(0);
+        assertThat(Arrays.stream(replay.arrivals()).sum()).isEqualTo(2);
+        assertThat(replay.serviceWeights()).containsExactly(0, 4);
     }
 }

@@ -3,6 +3,7 @@ package io.swell.controller.fleet;
 import io.swell.controller.fleet.ReplicaFleet.Question;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ final class Attention {
 
     private record Due(long atMicros, DeploymentId deployment) {}
 
+    private final Map<DeploymentId, Duration> coldStarts = new HashMap<>();
     private final Queue<DeploymentId> order = new ArrayDeque<>();
     private final Set<DeploymentId> touched = new HashSet<>();
     private final Set<DeploymentId> unplaced = new LinkedHashSet<>();
@@ -114,5 +116,15 @@ final class Attention {
 
     long dueMicros() {
         return due.isEmpty() ? Micros.NEVER : due.first().atMicros();
+    }
+
+    void started(DeploymentId deployment, Duration coldStart) {
+        coldStarts.put(deployment, coldStart);
+    }
+
+    Map<DeploymentId, Duration> takeColdStarts() {
+        Map<DeploymentId, Duration> taken = Map.copyOf(coldStarts);
+        coldStarts.clear();
+        return taken;
     }
 }

@@ -269,6 +269,9 @@ final class DeploymentState {
     /** Changes the state of a replica. No other method does. */
     void move(Replica replica, ReplicaLife next) {
         boolean wasRunning = replica.isRunning();
+        if (replica.isStarting() && next instanceof ReplicaLife.Running running) {
+            attention.started(id, Duration.ofNanos(1_000 * (running.sinceMicros() - replica.knownSinceMicros())));
+        }
         replica.moveTo(next);
         if (wasRunning != replica.isRunning()) {
             attention.routingChanged(id);

@@ -255,6 +255,11 @@ public final class ReplicaFleet {
         }
     }
 
+    /** By deployment with replicas that began to run since the last call, the time from the order of the latest until then. */
+    public Map<DeploymentId, Duration> takeColdStarts() {
+        return attention.takeColdStarts();
+    }
+
     /** New questions to hosts. A lost one only delays a drain. */
     public Set<Question> takeQuestions() {
         return attention.takeQuestions();

@@ -1,11 +1,15 @@
 package io.swell.controller.history;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.DeploymentHistory;
 import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.HistoryCommand;
+import io.swell.shared.protocol.ReplayHistory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,9 +27,10 @@ public final class ClusterHistory {
     /** Age of the oldest step. */
     public static final long SPAN_MILLIS = (long) DeploymentTrack.COARSE_MILLIS * DeploymentTrack.COARSE_STEPS;
 
-    /** Most memory of a deployment: two rings of four-byte numbers. One that never changed takes next to nothing. */
+    /** Most memory of a deployment. One that never changed takes next to nothing. */
     public static final int MOST_BYTES_PER_DEPLOYMENT =
-            (DeploymentTrack.FINE_STEPS + DeploymentTrack.COARSE_STEPS) * Measure.COUNT * Float.BYTES;
+            (DeploymentTrack.FINE_STEPS + DeploymentTrack.COARSE_STEPS) * Measure.COUNT * Float.BYTES
+                    + ReplayTrack.MOST_BYTES;
 
     private final TreeMap<DeploymentId, DeploymentTrack> tracks = new TreeMap<>();
     private long knownMillis;
@@ -43,7 +48,45 @@ public final class ClusterHistory {
             tracks.computeIfAbsent(changed.deployment(), id -> new DeploymentTrack(id, sample.fromMillis()))
                     .add(changed, sample.fromMillis(), sample.toMillis());
         }
+        for (ClusterSample.Arrivals each : sample.arrivals()) {
+            find(each.deployment())
+                    .ifPresent(track -> track.replay().arrived(each.fromMillis(), each.toMillis(), each.requests()));
+        }
+        sample.coldStarts().forEach((deployment, time) -> find(deployment).ifPresent(track -> track.started(time)));
         knownMillis = sample.toMillis();
+    }
+
+    /** Adds service times that a process has just sent. Its clock is not used, since it may differ from the controller's. */
+    public void add(HistoryCommand.Served served) {
+        long fromMillis = knownMillis - Math.max(1, Math.min(SPAN_MILLIS, served.millis()));
+        for (ServiceTimes times : served.deployments()) {
+            find(times.deployment()).ifPresent(track -> track.replay().served(fromMillis, knownMillis, times));
+        }
+    }
+
+    /** Adds values for a replay from another process, after the steps that belong to them. */
+    public void takeReplay(ReplayHistory copy) {
+        find(copy.deployment()).ifPresent(track -> track.replay().take(copy));
+    }
+
+    /** The values for a replay of the time that {@link #all} covers; empty if no request came. */
+    public Optional<ReplayHistory> replay(DeploymentId deployment) {
+        return replay(deployment, endMillis() - SPAN_MILLIS, endMillis());
+    }
+
+    /** The same between two multiples of {@link #COPIED_MILLIS}. */
+    Optional<ReplayHistory> replay(DeploymentId deployment, long fromMillis, long toMillis) {
+        return find(deployment).filter(DeploymentTrack::hasReplay).map(track -> track.replay()
+                .between(deployment, fromMillis, toMillis));
+    }
+
+    private Optional<DeploymentTrack> find(DeploymentId deployment) {
+        return Optional.ofNullable(tracks.get(deployment));
+    }
+
+    /** End of the present coarse step. */
+    private long endMillis() {
+        return (knownMillis + COPIED_MILLIS - 1) / COPIED_MILLIS * COPIED_MILLIS;
     }
 
     /** Adds steps of {@link #COPIED_MILLIS} from another process, unless they are known here. */
@@ -107,7 +150,7 @@ public final class ClusterHistory {
         if (track == null) {
             return List.of();
         }
-        long end = (knownMillis + COPIED_MILLIS - 1) / COPIED_MILLIS * COPIED_MILLIS;
+        long end = endMillis();
         long start = end - SPAN_MILLIS;
         long turn = Math.min(end, Math.max(start, track.fineFromMillis(knownMillis)));
         return List.of(

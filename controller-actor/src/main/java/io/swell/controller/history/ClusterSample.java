@@ -1,6 +1,9 @@
 package io.swell.controller.history;
 
+import io.swell.shared.id.DeploymentId;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Changes of all deployments within a short time.
@@ -9,5 +12,21 @@ import java.util.List;
  *     started
  * @param toMillis end
  * @param changed deployments that changed; the others kept their levels and received no request
+ * @param arrivals the requests again, in shorter periods, for a replay
+ * @param coldStarts by deployment with new replicas, how long the latest took to start
  */
-public record ClusterSample(long fromMillis, long toMillis, List<DeploymentSample> changed) {}
+public record ClusterSample(
+        long fromMillis,
+        long toMillis,
+        List<DeploymentSample> changed,
+        List<Arrivals> arrivals,
+        Map<DeploymentId, Duration> coldStarts) {
+
+    /** Requests that arrived in one of the {@link ArrivalPeriods}. */
+    public record Arrivals(DeploymentId deployment, long fromMillis, long toMillis, long requests) {}
+
+    /** A sample with values for charts only. */
+    public ClusterSample(long fromMillis, long toMillis, List<DeploymentSample> changed) {
+        this(fromMillis, toMillis, changed, List.of(), Map.of());
+    }
+}

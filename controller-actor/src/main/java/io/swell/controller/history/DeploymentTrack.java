@@ -5,6 +5,7 @@ import io.swell.controller.history.DeploymentSample.Requests;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DeploymentHistory;
 import io.swell.shared.protocol.DeploymentHistory.Measure;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,12 @@ final class DeploymentTrack {
     private final DeploymentId deployment;
     private final HistoryRing fine = new HistoryRing(FINE_MILLIS, FINE_STEPS);
     private final HistoryRing coarse = new HistoryRing(COARSE_MILLIS, COARSE_STEPS);
+
+    /** Null before the first request. */
+    private @Nullable ReplayTrack replay;
+
+    /** The latest cold start before the first request; negative for none. */
+    private int coldStartMillis = -1;
 
     /** Null before the controller of this process has sent a sample. */
     private @Nullable Levels levels;
@@ -81,6 +88,30 @@ final class DeploymentTrack {
     /** Whether it only has steps from another process, all of them before an instant. */
     boolean endedBefore(long millis) {
         return levels == null && coarse.endMillis() <= millis;
+    }
+
+    /** The values for a replay, which take their memory from now on. */
+    ReplayTrack replay() {
+        if (replay == null) {
+            replay = new ReplayTrack();
+            if (coldStartMillis >= 0) {
+                replay.started(coldStartMillis);
+            }
+        }
+        return replay;
+    }
+
+    boolean hasReplay() {
+        return replay != null;
+    }
+
+    void started(Duration coldStart) {
+        int millis = (int) Math.min(Integer.MAX_VALUE, coldStart.toMillis());
+        if (replay == null) {
+            coldStartMillis = millis;
+        } else {
+            replay.started(millis);
+        }
     }
 
     boolean hasChanged() {

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.HistoryCommand.GetHistory;
 import io.swell.shared.protocol.HistoryCommand.KeepCopy;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -82,6 +83,8 @@ public final class HistoryActor extends AbstractBehavior<HistoryCommand> {
 
     private Behavior<HistoryCommand> onKeepCopy(KeepCopy message) {
         message.copies().forEach(history::take);
+        message.replays().forEach(history::takeReplay);
+        message.served().forEach(history::add);
         return this;
     }
 
@@ -90,7 +93,8 @@ public final class HistoryActor extends AbstractBehavior<HistoryCommand> {
                 asked.deployments().isEmpty() ? history.deploymentsAfter(asked.after()) : asked.deployments();
         HistoryPage page = new HistoryPage();
         for (DeploymentId deployment : wanted) {
-            if (!page.add(parts(deployment, asked))) {
+            if (!page.add(
+                    parts(deployment, asked), asked.wantsReplay() ? history.replay(deployment) : Optional.empty())) {
                 break;
             }
         }
@@ -100,7 +104,8 @@ public final class HistoryActor extends AbstractBehavior<HistoryCommand> {
                         history.sinceMillis(),
                         history.watchedMillis(),
                         page.found(),
-                        !page.isFull()));
+                        !page.isFull(),
+                        page.replays()));
         return this;
     }
 

@@ -59,13 +59,15 @@ final class HistoryCopies {
             for (DeploymentId deployment : history.changingAfter(after)) {
                 DeploymentHistory copy =
                         history.steps(deployment, ClusterHistory.COPIED_MILLIS, progress.fromMillis(), steps);
-                if (!page.add(List.of(copy))) {
+                // The step before is sent again, since reports may have added to it after it was copied.
+                long replayFrom = progress.fromMillis() - ClusterHistory.COPIED_MILLIS;
+                if (!page.add(List.of(copy), history.replay(deployment, replayFrom, progress.untilMillis()))) {
                     break;
                 }
                 after = deployment.name();
             }
             if (!page.found().isEmpty()) {
-                keeper.tell(new KeepCopy(page.found()));
+                keeper.tell(new KeepCopy(page.found(), page.replays(), List.of()));
             }
             if (!page.isFull()) {
                 return new Progress(progress.untilMillis(), progress.untilMillis(), "");

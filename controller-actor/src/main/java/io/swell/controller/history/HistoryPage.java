@@ -1,8 +1,10 @@
 package io.swell.controller.history;
 
 import io.swell.shared.protocol.DeploymentHistory;
+import io.swell.shared.protocol.ReplayHistory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Histories that fit into one message. */
 final class HistoryPage {
@@ -14,17 +16,20 @@ final class HistoryPage {
     private static final int BYTES_PER_DEPLOYMENT = 130;
 
     private final List<DeploymentHistory> found = new ArrayList<>();
+    private final List<ReplayHistory> replays = new ArrayList<>();
     private int bytes;
     private boolean isFull;
 
     /** Adds them if they fit; the first ones always do. */
-    boolean add(List<DeploymentHistory> parts) {
+    boolean add(List<DeploymentHistory> parts, Optional<ReplayHistory> replay) {
+        bytes += replay.map(HistoryPage::mostBytes).orElse(0);
         for (DeploymentHistory part : parts) {
             bytes += BYTES_PER_DEPLOYMENT + BYTES_PER_AMOUNT * part.amounts().length;
         }
         isFull = bytes > MOST_BYTES && !found.isEmpty();
         if (!isFull) {
             found.addAll(parts);
+            replay.ifPresent(replays::add);
         }
         return !isFull;
     }
@@ -35,5 +40,17 @@ final class HistoryPage {
 
     List<DeploymentHistory> found() {
         return found;
+    }
+
+    List<ReplayHistory> replays() {
+        return replays;
+    }
+
+    private static int mostBytes(ReplayHistory replay) {
+        int numbers = replay.arrivals().length
+                + 2 * replay.ends().length
+                + replay.serviceWeights().length
+                + replay.coldStartsMillis().length;
+        return 2 * BYTES_PER_DEPLOYMENT + BYTES_PER_AMOUNT * numbers;
     }
 }

@@ -55,7 +55,8 @@ public final class WaitHistogram {
         return 2 * start * end / (start + end) / 1_000; // equally far from both, in percent
     }
 
-    private static double startMillis(int bucket) {
-        return Float.intBitsToFloat((bucket - 1 + FIRST_QUARTER) << OTHER_BITS);
+    /** The shortest time that a bucket counts. */
+    public static double startMillis(int bucket) {
+        return bucket == 0 ? 0 : Float.intBitsToFloat((bucket - 1 + FIRST_QUARTER) << OTHER_BITS);
     }
 }

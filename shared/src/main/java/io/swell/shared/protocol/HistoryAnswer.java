@@ -1,5 +1,10 @@
 package io.swell.shared.protocol;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
@@ -10,7 +15,23 @@ import java.util.List;
  * @param watchedMillis start of the present controller
  * @param found in order of name
  * @param last whether there are no others; otherwise another query is needed for those after the last one found
+ * @param replays only for {@link HistoryCommand.GetHistory#forReplay}. Older versions do not send them
  */
 public record HistoryAnswer(
-        long knownMillis, long sinceMillis, long watchedMillis, List<DeploymentHistory> found, boolean last)
-        implements WireMessage {}
+        long knownMillis,
+        long sinceMillis,
+        long watchedMillis,
+        List<DeploymentHistory> found,
+        boolean last,
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<ReplayHistory> replays)
+        implements WireMessage {
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+    public HistoryAnswer {}
+
+    /** An answer for charts. */
+    public HistoryAnswer(
+            long knownMillis, long sinceMillis, long watchedMillis, List<DeploymentHistory> found, boolean last) {
+        this(knownMillis, sinceMillis, watchedMillis, found, last, List.of());
+    }
+}

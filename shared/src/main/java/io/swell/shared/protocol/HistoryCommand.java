@@ -1,7 +1,13 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ServiceTimes;
 import java.util.List;
 
 /** Everything a {@code HistoryActor} accepts. */
@@ -25,10 +31,40 @@ public sealed interface HistoryCommand {
 
         /** The steps as they are stored. */
         public static final int AS_KEPT = 0;
+
+        /** Older versions ignore the number of steps with {@link #AS_KEPT}, and answer with what they have. */
+        private static final int WITH_REPLAY = -1;
+
+        /** Requests the steps as they are stored, and the {@link ReplayHistory}. */
+        public static GetHistory forReplay(DeploymentId deployment, ActorRef<HistoryAnswer> replyTo) {
+            return new GetHistory(List.of(deployment), "", AS_KEPT, WITH_REPLAY, replyTo);
+        }
+
+        public boolean wantsReplay() {
+            return stepMillis == AS_KEPT && steps == WITH_REPLAY;
+        }
     }
 
-    /** A copy of another process's history, in case the controller fails over to this process. */
-    record KeepCopy(List<DeploymentHistory> copies) implements HistoryCommand, WireMessage {}
+    /**
+     * History from another process. Older versions know only the first part and ignore the others, whereas they would log
+     * a message of another type as an error.
+     *
+     * @param copies from the controller's process, in case the controller fails over to this one
+     * @param replays likewise
+     * @param served from a process that calls deployments
+     */
+    record KeepCopy(
+            List<DeploymentHistory> copies,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<ReplayHistory> replays,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Served> served)
+            implements HistoryCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public KeepCopy {}
+    }
+
+    /** Service times of the requests that ended in one process within the last {@code millis}. */
+    record Served(long millis, List<ServiceTimes> deployments) {}
 
     /** Messages of the process itself. They never leave the JVM. */
     non-sealed interface Local extends HistoryCommand {}

@@ -60,11 +60,14 @@ class WireRoundTripTest {
     }
 
     /** Parts that version 0.1 does not send. */
-    private static final Map<Class<?>, List<String>> NEWER = Map.of(
-            HandleCommand.RequestCompleted.class, List.of("inLine", "streaming"),
-            HandleCommand.RequestFailed.class, List.of("inLine"),
-            HandleCommand.RequestRefused.class, List.of("inLine"),
-            ReplicaCommand.Execute.class,
+    private static final Map<Class<?>, List<String>> NEWER = Map.ofEntries(
+            Map.entry(HistoryAnswer.class, List.of("replays")),
+            Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
+            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
+            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine")),
+            Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
+            Map.entry(
+                    ReplicaCommand.Execute.class,
                     List.of(
                             "waitedMicros",
                             "nextWaitedMicros",
@@ -74,11 +77,11 @@ class WireRoundTripTest {
                             "callers",
                             "cycle",
                             "repeated",
-                            "priority"),
-            NotableRequests.class, List.of("waits", "counts"),
-            ChangeAnswer.class, List.of("storage"),
-            SeedCommand.AskCluster.class, List.of("founded"),
-            SeedCommand.TellCluster.class, List.of("founded"));
+                            "priority")),
+            Map.entry(NotableRequests.class, List.of("waits", "counts")),
+            Map.entry(ChangeAnswer.class, List.of("storage")),
+            Map.entry(SeedCommand.AskCluster.class, List.of("founded")),
+            Map.entry(SeedCommand.TellCluster.class, List.of("founded")));
 
     @Test
     void everyMessageArrivesAsItWasSent() throws Exception {
@@ -192,8 +195,8 @@ class WireRoundTripTest {
                         prefix + "ConfigurationAnswer[configuration]",
                         prefix + "HostsAnswer[hosts, last]",
                         prefix + "HistoryCommand$GetHistory[deployments, after, stepMillis, steps, replyTo]",
-                        prefix + "HistoryCommand$KeepCopy[copies]",
-                        prefix + "HistoryAnswer[knownMillis, sinceMillis, watchedMillis, found, last]",
+                        prefix + "HistoryCommand$KeepCopy[copies, replays, served]",
+                        prefix + "HistoryAnswer[knownMillis, sinceMillis, watchedMillis, found, last, replays]",
                         prefix + "RequestsCommand$GetRequests[deployment, replyTo]",
                         prefix + "NotableRequests[slowest, failed, waits, counts]");
     }

@@ -8,6 +8,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.ChangeAnswer.UnableNode;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
@@ -172,15 +173,35 @@ final class WireSamples {
                                 "10.0.0.1:25520", 3, Map.of("cpu", 4.0), Map.of("cpu", -0.5))),
                         false),
                 new HistoryCommand.GetHistory(List.of(ECHO), "", 20_000, 180, historian),
-                new HistoryCommand.KeepCopy(List.of(history())),
+                new HistoryCommand.KeepCopy(
+                        List.of(history()),
+                        List.of(replay()),
+                        List.of(new HistoryCommand.Served(
+                                10_000, List.of(new ServiceTimes(ECHO, 0.5, new int[] {0, 4}))))),
                 new HistoryAnswer(
-                        1_900_000_000_000L, 1_800_000_000_000L, 1_850_000_000_000L, List.of(history()), false),
+                        1_900_000_000_000L,
+                        1_800_000_000_000L,
+                        1_850_000_000_000L,
+                        List.of(history()),
+                        false,
+                        List.of(replay())),
                 new RequestsCommand.GetRequests(ECHO, curious),
                 new NotableRequests(
                         List.of(new NotableRequests.Notable("order-7", "", 1_900_000_000_000L, 5, 6, "", "")),
                         List.of(new NotableRequests.Notable("8", "0af7", 1, 2, 3, "TIMEOUT", "no answer")),
                         List.of(new NotableRequests.Waits(1_900_000_000_000L, 20_000, new int[] {800, 0, 3})),
                         List.of(new NotableRequests.Count("retries", "unreachable", 3))));
+    }
+
+    private static ReplayHistory replay() {
+        return new ReplayHistory(
+                ECHO,
+                1_900_000_000_000L,
+                new int[] {3, 0},
+                new float[] {3},
+                new float[] {0.5f},
+                new float[] {0, 3},
+                new int[] {2_900});
     }
 
     private static DeploymentHistory history() {

@@ -1,0 +1,126 @@
+package io.swell.controller.history;
+
+import static io.swell.shared.protocol.ReplayHistory.SERVICE_STEP_MILLIS;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ServiceTimes;
+import io.swell.shared.load.WaitHistogram;
+import io.swell.shared.protocol.ReplayHistory;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * The last hour of one deployment as a replay needs it. The steps for charts would not do: they turn a burst into a gentle
+ * rise that scaling keeps up with.
+ */
+final class ReplayTrack {
+
+    private static final int STEPS = ArrivalRing.SECONDS * 1_000 / SERVICE_STEP_MILLIS;
+    private static final int COLD_STARTS = 15;
+
+    static final int MOST_BYTES =
+            ArrivalRing.SECONDS + (2 * STEPS + WaitHistogram.BUCKETS) * Float.BYTES + COLD_STARTS * Integer.BYTES;
+
+    /** A service time loses half of its weight in the histogram within half an hour. */
+    private static final double HALF_LIFE_STEPS = STEPS / 2.0;
+
+    private final ArrivalRing arrivals = new ArrivalRing();
+    private final float[] ends = new float[STEPS];
+    private final float[] serviceSeconds = new float[STEPS];
+    private float[] weights = {};
+    private int[] coldStartsMillis = {};
+
+    /** The newest step that was written, counted from 1970. */
+    private long newest = -1;
+
+    void arrived(long fromMillis, long toMillis, long requests) {
+        arrivals.add(fromMillis, toMillis, requests);
+    }
+
+    /** Adds requests that ended between two instants, spread evenly. */
+    void served(long fromMillis, long toMillis, ServiceTimes times) {
+        for (long at = fromMillis; at < toMillis; ) {
+            long step = Math.floorDiv(at, SERVICE_STEP_MILLIS);
+            long end = Math.min(toMillis, (step + 1) * SERVICE_STEP_MILLIS);
+            double share = (double) (end - at) / (toMillis - fromMillis);
+            if (reach(step)) {
+                ends[cell(step)] += (float) (share * times.requests());
+                serviceSeconds[cell(step)] += (float) (share * times.seconds());
+            }
+            at = end;
+        }
+        int buckets = Math.min(WaitHistogram.BUCKETS, times.counts().length);
+        weights = Arrays.copyOf(weights, Math.max(weights.length, buckets));
+        for (int i = 0; i < buckets; i++) {
+            weights[i] += times.counts()[i];
+        }
+    }
+
+    void started(int coldStartMillis) {
+        int known = coldStartsMillis.length;
+        coldStartsMillis = Arrays.copyOfRange(coldStartsMillis, known < COLD_STARTS ? 0 : 1, known + 1);
+        coldStartsMillis[coldStartsMillis.length - 1] = coldStartMillis;
+    }
+
+    /** Takes the values of another process, except where it has none. */
+    void take(ReplayHistory copy) {
+        for (int i = 0; i < copy.arrivals().length; i++) {
+            if (copy.arrivals()[i] > 0) {
+                arrivals.set(copy.startMillis() / 1_000 + i, copy.arrivals()[i]);
+            }
+        }
+        for (int i = 0; i < copy.ends().length; i++) {
+            long step = copy.startMillis() / SERVICE_STEP_MILLIS + i;
+            if (copy.ends()[i] > 0 && reach(step)) {
+                ends[cell(step)] = copy.ends()[i];
+                serviceSeconds[cell(step)] = copy.serviceSeconds()[i];
+            }
+        }
+        weights = copy.serviceWeights().clone();
+        coldStartsMillis = copy.coldStartsMillis();
+    }
+
+    /** The values between two multiples of {@link ReplayHistory#SERVICE_STEP_MILLIS}. */
+    ReplayHistory between(DeploymentId deployment, long fromMillis, long toMillis) {
+        int[] counts = LongStream.range(fromMillis / 1_000, toMillis / 1_000)
+                .mapToInt(arrivals::get)
+                .toArray();
+        return new ReplayHistory(
+                deployment,
+                fromMillis,
+                counts,
+                part(ends, fromMillis, toMillis),
+                part(serviceSeconds, fromMillis, toMillis),
+                weights.clone(),
+                coldStartsMillis);
+    }
+
+    private float[] part(float[] ring, long fromMillis, long toMillis) {
+        float[] part = new float[(int) ((toMillis - fromMillis) / SERVICE_STEP_MILLIS)];
+        for (int i = 0; i < part.length; i++) {
+            long step = fromMillis / SERVICE_STEP_MILLIS + i;
+            part[i] = step <= newest && step > newest - STEPS ? ring[cell(step)] : 0;
+        }
+        return part;
+    }
+
+    /** Makes the step the newest if it is new; false if it is too old. */
+    private boolean reach(long step) {
+        if (step > newest) {
+            for (long next = Math.max(newest + 1, step - STEPS + 1); next <= step; next++) {
+                ends[cell(next)] = 0;
+                serviceSeconds[cell(next)] = 0;
+            }
+            float kept = (float) Math.pow(0.5, (step - newest) / HALF_LIFE_STEPS);
+            for (int i = 0; i < weights.length; i++) {
+                weights[i] *= kept;
+            }
+            newest = step;
+        }
+        return step > newest - STEPS;
+    }
+
+    private static int cell(long step) {
+        return Math.floorMod(step, STEPS);
+    }
+}
