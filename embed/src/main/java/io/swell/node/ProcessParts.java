@@ -29,6 +29,7 @@ import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
+import io.swell.node.requests.ServiceTimesActor;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.running.HandlerFactories;
 import io.swell.shared.config.SwellSettings;
@@ -36,6 +37,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.ServiceTally;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
@@ -84,6 +86,8 @@ public final class ProcessParts implements HandleRegistry {
     private final Optional<ActorRef<LoadRecorderActor.Command>> recorder;
     private final Optional<ManagementEndpoint> management;
     private final RequestBook requests = new RequestBook(InstantSource.system());
+    private final ServiceTally servedForHistory = new ServiceTally();
+    private final ServiceTally servedForRecorder = new ServiceTally();
     private final AtomicLong lastHandle = new AtomicLong();
 
     /** Starts the actors for this process's roles. When the system shuts down, the process leaves first. */
@@ -182,7 +186,12 @@ public final class ProcessParts implements HandleRegistry {
         this.recorder = settings.recorder()
                 .file()
                 .map(file -> spawn(
-                        LoadRecorderActor.create(settings.recorder(), file, process, pusher, System::currentTimeMillis),
+                        LoadRecorderActor.create(
+                                settings.recorder(),
+                                file,
+                                process,
+                                new LoadRecorderActor.Sources(pusher, directory, servedForRecorder),
+                                System::currentTimeMillis),
                         "swell-load-recorder",
                         DispatcherSelector.blocking()));
         Map<ActorRef<?>, String> needed =
@@ -190,6 +199,7 @@ public final class ProcessParts implements HandleRegistry {
         host.ifPresent(ref -> needed.put(ref, "replica host"));
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
+        ServiceTimesActor.start(system, servedForHistory);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
                 : Optional.empty();
@@ -240,6 +250,13 @@ public final class ProcessParts implements HandleRegistry {
     public void answered(AnsweredRequest request) {
         metrics.answered(request);
         requests.answered(request);
+        long serviceNanos = request.tookNanos() - request.waitedNanos();
+        if (request.isDeployed() && serviceNanos > 0) {
+            servedForHistory.count(request.deployment(), serviceNanos);
+            if (recorder.isPresent()) {
+                servedForRecorder.count(request.deployment(), serviceNanos);
+            }
+        }
     }
 
     @Override

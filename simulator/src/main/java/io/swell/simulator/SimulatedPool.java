@@ -103,7 +103,11 @@ public final class SimulatedPool {
     }
 
     boolean isDone() {
-        return started == waits.length && departures.isEmpty();
+        return started == waits.length && departures.isEmpty() && now >= trace.horizon();
+    }
+
+    double nextHorizon() {
+        return now < trace.horizon() ? trace.horizon() : Double.POSITIVE_INFINITY;
     }
 
     double nextDeparture() {

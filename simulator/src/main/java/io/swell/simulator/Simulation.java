@@ -3,7 +3,8 @@ package io.swell.simulator;
 import java.util.function.Function;
 
 /**
- * Plays one trace with one scaler, event by event, until the last request has ended. The same trace, conditions and
+ * Plays one trace with one scaler, event by event, until the last request has ended and the horizon is reached.
+ * The same trace, conditions and
  * scaler always give the same result; see {@link Scaler} for the order of simultaneous events.
  */
 public final class Simulation {
@@ -51,7 +52,7 @@ public final class Simulation {
         double ready = pool.nextReady();
         double arrival = pool.nextArrival();
         double decision = scaler.dueAt();
-        double now = Math.min(Math.min(departure, ready), Math.min(arrival, decision));
+        double now = Math.min(Math.min(departure, ready), Math.min(Math.min(arrival, decision), pool.nextHorizon()));
         if (now == Double.POSITIVE_INFINITY) {
             throw new IllegalStateException("requests wait and no replica will ever run");
         }
@@ -62,7 +63,7 @@ public final class Simulation {
             pool.ready();
         } else if (now == arrival) {
             pool.arrive();
-        } else {
+        } else if (now == decision) {
             pool.scale(conditions.bounded(scaler.decide(now)));
         }
     }

@@ -11,8 +11,10 @@ public final class Trace {
     private final NumberColumn arrivals;
     private final NumberColumn services;
     private final long startMillis;
+    private final double horizon;
 
-    private Trace(NumberColumn arrivals, NumberColumn services, long startMillis) {
+    private Trace(NumberColumn arrivals, NumberColumn services, long startMillis, double horizon) {
+        this.horizon = horizon;
         this.arrivals = arrivals;
         this.services = services;
         this.startMillis = startMillis;
@@ -29,12 +31,22 @@ public final class Trace {
 
     /** The same without a copy; the columns must not be changed any more. */
     public static Trace of(NumberColumn arrivals, NumberColumn services) {
-        return new Trace(arrivals, services, 0);
+        return new Trace(arrivals, services, 0, 0);
     }
 
     /** The same requests, starting at another time of day. The columns are shared. */
     public Trace startingAt(long epochMillis) {
-        return new Trace(arrivals, services, epochMillis);
+        return new Trace(arrivals, services, epochMillis, horizon);
+    }
+
+    /** The same requests, within a period of known length in seconds. The columns are shared. */
+    public Trace lasting(double seconds) {
+        return new Trace(arrivals, services, startMillis, seconds);
+    }
+
+    /** Until when a run goes on at least, in seconds, since idle replicas cost too; 0 if it ends with the last request. */
+    public double horizon() {
+        return horizon;
     }
 
     /** Start of the trace in milliseconds since 1970, for schedules; 0 if it is not known. */
@@ -135,7 +147,7 @@ public final class Trace {
             if (size() == 0) {
                 throw new IllegalStateException("a trace must have a request");
             }
-            return new Trace(arrivals, services, 0);
+            return new Trace(arrivals, services, 0, 0);
         }
     }
 }

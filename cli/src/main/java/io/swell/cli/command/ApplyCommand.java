@@ -8,17 +8,17 @@ import io.swell.cli.operate.NotDone;
 import io.swell.cli.simulate.Replay;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.simulator.trace.ServiceLaw;
+import io.swell.shared.config.SwellSettings;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,23 +55,8 @@ final class ApplyCommand implements Callable<Integer> {
                     + "or last-hour for the load that the cluster remembers; may be repeated for a recording's files.")
     private List<String> replay = new ArrayList<>();
 
-    @Option(
-            names = "--cold-start",
-            paramLabel = "TIME",
-            description = "How long replicas take to start, for --replay FILE (default: 10s).")
-    private String coldStart = "10s";
-
-    @Option(
-            names = "--service",
-            paramLabel = "LAW",
-            description = "Service times for --replay FILE with a table that has none, as for simulate.")
-    private @Nullable String service;
-
-    @Option(
-            names = "--column",
-            paramLabel = "NAME=HEADER",
-            description = "For --replay FILE, read the column HEADER as NAME, as for simulate; may be repeated.")
-    private List<String> columns = new ArrayList<>();
+    @Mixin
+    private ReplayOptions reading = new ReplayOptions();
 
     @Option(
             names = "--canary",
@@ -111,12 +96,8 @@ final class ApplyCommand implements Callable<Integer> {
                 .filter(name -> !name.equals(LAST_HOUR))
                 .map(Path::of)
                 .toList();
-        load.forEach(name -> flags.input("--replay", name));
-        Duration start = flags.duration("--cold-start", coldStart);
+        Function<SwellSettings, Replay> files = reading.read(load, flags, streams.err());
         Optional<String> reason = why.read(flags);
-        Optional<ServiceLaw> law =
-                service == null ? Optional.empty() : flags.parsed("--service", service, ServiceLaw::parse);
-        Map<String, String> named = flags.columns(columns);
         flags.require(
                 canaryTime == null || canary != null,
                 "--for",
@@ -129,9 +110,7 @@ final class ApplyCommand implements Callable<Integer> {
         NodeConnection connection = node.connect(flags);
         List<DeploymentConfig> deployments = CheckedFiles.deployments(file, streams.err());
         ConfigurationFile read = ConfigurationFile.read(file);
-        Optional<Replay> recorded = load.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Replay(load, law, named, start, read.settings(), streams.err()::println));
+        Optional<Replay> recorded = load.isEmpty() ? Optional.empty() : Optional.of(files.apply(read.settings()));
         return apply(
                 new Apply.Request(deployments, read.reportInterval(), prune, tried, reason),
                 connection,

@@ -48,6 +48,15 @@ final class NodeChoice {
     @Option(names = "--json", description = "Print the answer of the node, as JSON.")
     private boolean json;
 
+    /** The file of {@code --config}. */
+    Optional<Path> configuration(Flags flags) {
+        return flags.input("--config", config);
+    }
+
+    boolean hasUrl() {
+        return url != null;
+    }
+
     boolean json() {
         return json;
     }

@@ -46,6 +46,7 @@ public final class RootCommand implements Runnable {
                 .addSubcommand(new ApplyCommand(streams))
                 .addSubcommand(new StatusCommand(streams))
                 .addSubcommand(new ExplainCommand(streams))
+                .addSubcommand(new AdviseCommand(streams))
                 .addSubcommand(new CallCommand(streams))
                 .addSubcommand(new ScaleCommand(streams))
                 .addSubcommand(new PauseCommand(streams))

@@ -50,6 +50,7 @@ import picocli.CommandLine.Option;
             "A trace is a table (CSV) with a line that names its columns, such as",
             "  arrival_s,service_s   one request a line",
             "  second,requests       number of requests; service times follow --service",
+            "or an access log of nginx, Apache, Envoy, AWS ALB, HAProxy, Caddy or Traefik,",
             "or load that nodes recorded (swell node --record FILE): name the files of all of them.",
             "Exports of spreadsheets, logs and monitoring work as they are, also through gzip and pipes.",
             "What is not modelled: docs/simulation.md."
@@ -83,7 +84,7 @@ final class SimulateCommand implements Callable<Integer> {
             paramLabel = "LAW",
             description =
                     "Service times, such as lognormal:mean=1s,cv=1. Recorded load has its own means; lognormal:cv=1 "
-                            + "says how they vary (default: exponentially).")
+                            + "says how they vary (default: as recorded).")
     private @Nullable String service;
 
     @Option(names = "--column", paramLabel = "NAME=HEADER", description = Flags.COLUMN)
@@ -106,7 +107,8 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--warm-replicas",
             paramLabel = "N",
-            description = "Replicas at the start (default: twice what the load of minutes 2 to 5 needs).")
+            description =
+                    "Replicas at the start (default: as recorded, or twice what the load of minutes 2 to 5 needs).")
     private @Nullable String warmReplicas;
 
     @Option(
@@ -187,7 +189,7 @@ final class SimulateCommand implements Callable<Integer> {
             progress.step("trace");
             LoadedTrace trace = read(new TraceOptions(chosen, law, named), random.split());
             noteSchedule(contenders.deployment(), trace.trace());
-            play = new Play(extras, trace, contenders.conditions(trace.trace(), cold, warm), all, progress);
+            play = new Play(extras, trace, contenders.conditions(trace, cold, warm), all, progress);
             report = play.report(traces, number);
         }
         OutcomeTable.lines(report).forEach(streams.out()::println);

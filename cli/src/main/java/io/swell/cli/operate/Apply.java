@@ -11,6 +11,7 @@ import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.ChangeAnswer.Storage;
+import io.swell.simulator.replay.Comparison;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -144,7 +145,9 @@ public final class Apply {
         try {
             if (load.isPresent()) {
                 DeploymentConfig present = DeploymentText.read(proposed.id(), change.present());
-                load.get().compare(present, proposed).forEach(out::println);
+                Comparison played = load.get().of(present).compare(proposed, "");
+                printIndented(ReplayText.coldStart(load.get()));
+                ReplayText.lines(played).forEach(this::printIndented);
                 replayed++;
             }
             if (lastHour) {
@@ -152,13 +155,17 @@ public final class Apply {
                 String answer = changes.isEmpty()
                         ? ""
                         : node.send("POST", "/page/what-if?name=" + proposed.id(), Answers.write(changes));
-                ReplayText.lines(answer).forEach(out::println);
+                ReplayText.lines(answer).forEach(this::printIndented);
                 replayed++;
             }
         } catch (BadInput | NotDone e) {
             out.println("    not replayed: " + e.getMessage());
             unplayed++;
         }
+    }
+
+    private void printIndented(String line) {
+        out.println("    " + line);
     }
 
     private Step judge(String deployment, String method, String body, PrintStream answers)

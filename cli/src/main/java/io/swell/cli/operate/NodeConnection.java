@@ -1,10 +1,13 @@
 package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.ErrorView;
 import io.swell.shared.config.NearestKey;
+import io.swell.shared.id.DeploymentId;
+import io.swell.simulator.replay.Advice;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
@@ -69,6 +72,20 @@ public final class NodeConnection {
                         "no controller answers: wait for a fail-over, or start a node with the role controller");
             }
             return Answers.read(answer, DeploymentsView.class);
+        } catch (JsonProcessingException e) {
+            throw unreadableAnswer();
+        }
+    }
+
+    /** Has the node search for better settings. It holds each request for some seconds while the search goes on. */
+    public Advice advice(DeploymentId deployment) throws NotDone {
+        try {
+            while (true) {
+                String answer = send("POST", "/page/advice?name=" + deployment, "{}");
+                if (!Answers.read(answer, JsonNode.class).path("searching").asBoolean()) {
+                    return Answers.read(answer, Advice.class);
+                }
+            }
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
         }

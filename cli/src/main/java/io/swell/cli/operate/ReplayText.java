@@ -3,17 +3,24 @@ package io.swell.cli.operate;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.cli.simulate.Replay;
 import io.swell.cli.text.Figures;
+import io.swell.cli.text.TextTable;
 import io.swell.node.management.view.ChangeView;
-import io.swell.node.page.view.WhatIfView;
 import io.swell.shared.config.DeploymentText.Difference;
+import io.swell.simulator.replay.Advice;
+import io.swell.simulator.replay.Comparison;
+import io.swell.simulator.replay.Estimate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Formats a node's replay of the last hour with the present and with the proposed configuration. */
-final class ReplayText {
+/** Formats replays: as it ran, with the present configuration, and with others. */
+public final class ReplayText {
 
     private static final String AUTOSCALING = "autoscaling.";
     private static final String UNSET = "null";
@@ -49,14 +56,80 @@ final class ReplayText {
 
     /** @param answer of the node; empty if no such key changes */
     static List<String> lines(String answer) throws JsonProcessingException {
-        if (answer.isEmpty()) {
-            return List.of("    no changed key affects the number of replicas; nothing to replay");
+        return answer.isEmpty()
+                ? List.of("no changed key affects the number of replicas; nothing to replay")
+                : lines(Answers.read(answer, Comparison.class));
+    }
+
+    static List<String> lines(Comparison played) {
+        return table(played, allowsFigures(played) ? Map.of("proposed", played.changed()) : Map.of());
+    }
+
+    /** The suggestions in a table, and the configuration of the first. */
+    public static List<String> lines(Advice advice) {
+        Map<String, Estimate> rows = new LinkedHashMap<>();
+        for (Advice.Suggestion each : advice.suggestions()) {
+            rows.put(
+                    each.changes().entrySet().stream()
+                            .map(change -> change.getKey() + " " + change.getValue())
+                            .collect(Collectors.joining(", ")),
+                    each.estimate());
         }
-        WhatIfView played = Answers.read(answer, WhatIfView.class);
-        List<String> lines = new ArrayList<>();
-        lines.add("    replayed the last " + Math.round(played.seconds() / 60) + " min; a request is late after "
-                + Figures.seconds(played.lateAfter()));
-        lines.addAll(Replay.table(played.configured(), played.changed()));
+        List<String> lines = new ArrayList<>(table(advice.present(), rows));
+        if (allowsFigures(advice.present())) {
+            String tried = advice.tried().size() + " other settings";
+            lines.add("");
+            lines.add(
+                    rows.isEmpty()
+                            ? "None of " + tried + " is clearly better for this load."
+                            : "The best of " + tried + " for this load:");
+            advice.suggestions().stream()
+                    .limit(1)
+                    .forEach(best -> best.configuration().lines().forEach(lines::add));
+        }
         return lines;
+    }
+
+    /** The assumption that load from files needs. */
+    public static String coldStart(Replay load) {
+        return "replicas start in " + Figures.seconds(load.coldStart().toNanos() / 1e9) + " (--cold-start)";
+    }
+
+    private static boolean allowsFigures(Comparison played) {
+        return played.trust() == null || played.trust().allowsFigures();
+    }
+
+    private static List<String> table(Comparison played, Map<String, Estimate> others) {
+        TextTable table = new TextTable(
+                "", ">late", ">range", ">wait p99", ">replica-seconds", ">range", ">of present", ">changes", ">most");
+        if (played.ranReplicaSeconds() != null) {
+            String late = played.ranLate() == null ? "-" : Figures.percent(played.ranLate());
+            table.row("as it ran", late, "", "", Figures.whole(played.ranReplicaSeconds()), "", "", "", "");
+        }
+        row(table, "present", played.configured(), played.configured());
+        others.forEach((name, estimate) -> row(table, name, estimate, played.configured()));
+        List<String> lines = new ArrayList<>();
+        lines.add("replayed " + Figures.whole(played.seconds()) + " s; a request is late after "
+                + Figures.seconds(played.lateAfter()));
+        lines.addAll(table.lines());
+        if (played.trust() != null) {
+            lines.add(played.trust().sentence());
+        }
+        return lines;
+    }
+
+    private static void row(TextTable table, String name, Estimate run, Estimate present) {
+        Estimate.@Nullable Range late = run.lateRange();
+        Estimate.@Nullable Range cost = run.replicaSecondsRange();
+        table.row(
+                name,
+                Figures.percent(run.late()),
+                late == null ? "-" : String.format(Locale.ROOT, "%.1f-%.1f", 100 * late.low(), 100 * late.high()),
+                Figures.seconds(run.waitP99()),
+                Figures.whole(run.replicaSeconds()),
+                cost == null ? "-" : Figures.whole(cost.low()) + "-" + Figures.whole(cost.high()),
+                Figures.ratio(run.replicaSeconds(), present.replicaSeconds()),
+                run.changes(),
+                run.peak());
     }
 }

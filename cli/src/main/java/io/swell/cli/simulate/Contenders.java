@@ -16,6 +16,8 @@ import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
 import io.swell.simulator.peers.Baseline;
 import io.swell.simulator.swell.SwellPolicy;
+import io.swell.simulator.trace.LoadedTrace;
+import io.swell.simulator.trace.RealRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,11 +131,12 @@ public final class Contenders {
                 phase);
     }
 
-    /** The conditions of all runs. Without {@code warmReplicas}, a number that fits the load runs at the start. */
-    public Conditions conditions(Trace trace, Duration coldStart, OptionalInt warmReplicas) {
+    /** The conditions of all runs. Without {@code warmReplicas}, the recorded number or one that fits the load runs at the start. */
+    public Conditions conditions(LoadedTrace load, Duration coldStart, OptionalInt warmReplicas) {
         AutoscalingConfig bounds = deployment.autoscaling();
         int slots = deployment.maxOngoingRequests();
-        int warm = warmReplicas.orElseGet(() -> Conditions.warmReplicas(trace, slots));
+        int warm = warmReplicas.orElseGet(() ->
+                load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(load.trace(), slots)));
         if (warmReplicas.isPresent() && warm > bounds.maxReplicas()) {
             throw BadInput.of("--warm-replicas", "must be at most max-replicas, " + bounds.maxReplicas(), warm);
         }

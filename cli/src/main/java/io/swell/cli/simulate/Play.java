@@ -54,7 +54,7 @@ public final class Play {
         this.conditions = conditions;
         this.contenders = contenders;
         this.progress = progress;
-        this.buckets = TimeBuckets.until(trace.end(), MOST_BUCKETS);
+        this.buckets = TimeBuckets.until(Math.max(trace.end(), trace.horizon()), MOST_BUCKETS);
     }
 
     /** Number of steps of {@link #report}. */

@@ -4,7 +4,6 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.shared.recording.RecordingReader;
 import io.swell.simulator.trace.LoadedTrace;
-import io.swell.simulator.trace.RecordedLoad;
 import io.swell.simulator.trace.RequestLimit;
 import java.io.EOFException;
 import java.io.IOException;
@@ -49,8 +48,7 @@ public final class TraceFiles {
                 throw unreadable(file, e);
             }
         }
-        return new RecordedLoad(options.deployment(), recordings.startMillis(), recordings.spans())
-                .trace(options.service(), limit, random);
+        return recordings.trace(options.service(), limit, random);
     }
 
     private static BadInput unreadable(Path file, @Nullable IOException cause) {

@@ -236,6 +236,9 @@ class OperatorCommandsTest {
         assertThat(swell("apply", file.toString(), "--replay", "last-hour", "--dry-run", "--url", url))
                 .isEqualTo(ExitCode.OK);
         assertThat(out()).contains("schedule.day.cron: null → 0 8 * * *", "load must have a request of largely");
+
+        assertThat(swell("advise", "largely", "--url", url)).isEqualTo(ExitCode.FAILURE);
+        assertThat(err()).contains("load must have a request of largely");
     }
 
     private static String idle(String name, int mostReplicas) {

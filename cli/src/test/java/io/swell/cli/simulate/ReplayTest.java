@@ -1,14 +1,16 @@
 package io.swell.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.cli.command.CommandRun;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.id.DeploymentId;
-import io.swell.simulator.Outcome;
+import io.swell.simulator.replay.Comparison;
+import io.swell.simulator.replay.Estimate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +31,7 @@ class ReplayTest {
     private Path folder;
 
     @Test
-    void givesTheSameResultsAsSimulateForBothConfigurations() throws Exception {
+    void agreesWithSimulateForBothConfigurations() throws Exception {
         Path load = Files.writeString(
                 folder.resolve("t.csv"),
                 "arrival_s,service_s\n"
@@ -46,20 +48,17 @@ class ReplayTest {
                 ConfigurationFile.read(proposed).settings(),
                 warning -> {});
 
+        Comparison played = replay.of(deployment(present)).compare(deployment(proposed), "");
+
         for (Path file : List.of(present, proposed)) {
-            Outcome outcome = replay.play(replay.load(new DeploymentId("checkout")), deployment(file), LATE_AFTER);
+            Estimate estimate = file.equals(present) ? played.configured() : played.changed();
             JsonNode simulated = simulate(file, load);
-            assertThat(outcome.replicaSeconds())
-                    .isEqualTo(simulated.path("replicaSeconds").asDouble());
-            assertThat(outcome.violationRate())
-                    .isEqualTo(simulated.path("violationRate").asDouble());
-            assertThat(outcome.scaleEvents())
-                    .isEqualTo(simulated.path("scaleEvents").asInt())
-                    .isPositive();
+            assertThat(estimate.replicaSeconds())
+                    .isCloseTo(simulated.path("replicaSeconds").asDouble(), withinPercentage(2));
+            assertThat(estimate.late())
+                    .isCloseTo(simulated.path("violationRate").asDouble(), within(0.005));
         }
-        assertThat(replay.compare(deployment(present), deployment(proposed)))
-                .hasSize(4)
-                .anyMatch(line -> line.strip().startsWith("proposed "));
+        assertThat(played.ranReplicaSeconds()).isNull();
     }
 
     private Path config(String name, String autoscaling) throws Exception {
@@ -77,5 +76,22 @@ class ReplayTest {
         CommandRun.of("simulate --deployment checkout" + times, "--config", config, "--trace", load, "--json", json)
                 .output();
         return new ObjectMapper().readTree(json.toFile()).get(0);
+    }
+
+    @Test
+    void advisesAHigherMaximumIfNothingElseKeepsThePromise() throws Exception {
+        Path load = Files.writeString(
+                folder.resolve("t.csv"),
+                IntStream.range(0, 900)
+                        .mapToObj(i -> i / 7.0 + ",1")
+                        .collect(Collectors.joining("\n", "arrival_s,service_s\n", "")));
+
+        String output = CommandRun.of(
+                        "advise checkout", "--config", config("one.conf", "max-replicas = 1"), "--replay", load)
+                .output();
+
+        assertThat(output)
+                .contains("Unchecked: ")
+                .endsWith("swell.deployments.checkout.autoscaling.max-replicas = 2\n");
     }
 }

@@ -16,6 +16,8 @@ import io.swell.shared.recording.LoadSampler;
 import io.swell.shared.recording.RecordingWriter;
 import io.swell.shared.report.ProcessReports;
 import io.swell.simulator.Trace;
+import io.swell.simulator.trace.LoadedTrace;
+import io.swell.simulator.trace.RealRun;
 import io.swell.simulator.trace.ServiceLaw;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,10 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -228,7 +232,7 @@ class RecordingFilesTest {
     void playsTheUndamagedPartAndReportsTheDamage() throws IOException {
         Path file = record("a.rec", START, second(0, ECHO, 10, 1), second(1, ECHO, 20, 1));
         byte[] whole = Files.readAllBytes(file);
-        Files.write(file, Arrays.copyOf(whole, whole.length - 1));
+        Files.write(file, Arrays.copyOf(whole, whole.length - 20)); // the end mark and a part of the last block
 
         assertThat(play("", file).size()).isEqualTo(10);
 
@@ -297,5 +301,54 @@ class RecordingFilesTest {
         assertThatThrownBy(() -> play("lognormal:cv=1", csv))
                 .isInstanceOf(BadInput.class)
                 .hasMessage("--service must have a mean for a trace without service times, was: none");
+    }
+
+    /** The bytes are those that version 0.1 wrote. */
+    @Test
+    void playsAndContinuesARecordingOfFormat1() throws IOException {
+        String written = "U1dFTExSRUMBAAABi8/laAAAAAAAAAAABwAAAAAAAAAA1L5I40IVrK0VCRJjeMHOyMCSmpyRz8nKyHzgvIoGAA==";
+        Path file = Files.write(folder.resolve("old.rec"), Base64.getDecoder().decode(written));
+        assertThat(play("lognormal:cv=0", file).work()).isCloseTo(9 * 0.1, within(1e-9));
+
+        record("old.rec", START, second(5, ECHO, 4, 0.1));
+
+        assertThat(play("", file).size()).isEqualTo(13);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void warnsOfARecordingThatWasCutOffBetweenTwoBlocks() throws IOException {
+        Path file = folder.resolve("load.rec");
+        Path copy = folder.resolve("copy.rec");
+        try (RecordingWriter writer = RecordingWriter.open(file, Long.MAX_VALUE)) {
+            writer.begin(START, 1, 0);
+            writer.add(second(0, ECHO, 4, 0.1));
+            writer.flush();
+            Files.copy(file, copy);
+        }
+
+        assertThat(play("", copy).size()).isEqualTo(4);
+        assertThat(warnings).singleElement().asString().contains("has no end mark after 2023-11-14T22:13:21Z");
+    }
+
+    @Test
+    void readsWhatRanAndHowServiceTimesVary() throws IOException {
+        Path file = record(
+                "load.rec",
+                START,
+                new LoadSample(0, 1_000, List.of(new LoadRow(ECHO, 100, 100, 0, 0, 112_500, 0, 5, 2, List.of(0, 100)))),
+                new LoadSample(3_000, 4_000, List.of(new LoadRow(ECHO, 0, 0, 0, 0, 0, 0, 0, 5, List.of()))),
+                new LoadSample(9_000, 10_000, List.of()));
+
+        LoadedTrace loaded = TraceFiles.read(
+                List.of(file),
+                new TraceOptions(ECHO, Optional.empty(), Map.of()),
+                new SplittableRandom(1),
+                warnings::add);
+
+        assertThat(loaded.ran()).contains(new RealRun(2, 2 * 4 + 5 * 6, 0.05, 3));
+        assertThat(loaded.trace().horizon()).isEqualTo(10);
+        assertThat(IntStream.range(0, 100).mapToDouble(loaded.trace()::service))
+                .allMatch(seconds -> seconds >= 0.001 && seconds <= 0.00125);
     }
 }

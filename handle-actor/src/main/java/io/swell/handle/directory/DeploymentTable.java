@@ -52,6 +52,10 @@ final class DeploymentTable {
         return latest != null;
     }
 
+    int running() {
+        return (int) replicas.values().stream().filter(KnownReplica::isRoutable).count();
+    }
+
     boolean hasHandles() {
         return !handles.isEmpty();
     }

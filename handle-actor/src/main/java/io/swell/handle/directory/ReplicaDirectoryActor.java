@@ -148,6 +148,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .onMessage(GraceOver.class, this::onGraceOver)
                 .onMessage(HandleTerminated.class, this::onHandleTerminated)
                 .onMessage(Unused.class, this::onUnused)
+                .onMessage(CountReplicas.class, this::onCountReplicas)
                 .build();
     }
 
@@ -322,6 +323,17 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         if (!table.isNeeded()) {
             timers.startSingleTimer(new Unused(deployment), KEPT_UNUSED); // instead of an earlier one
         }
+    }
+
+    private Behavior<DirectoryCommand> onCountReplicas(CountReplicas question) {
+        Map<DeploymentId, Integer> running = new HashMap<>();
+        tables.forEach((deployment, table) -> {
+            if (table.isKnown() && table.hasHandles()) {
+                running.put(deployment, table.running());
+            }
+        });
+        question.replyTo().tell(new CountReplicas.Counted(running));
+        return this;
     }
 
     private Behavior<DirectoryCommand> onUnused(Unused unused) {

@@ -9,19 +9,26 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.handle.directory.CountReplicas;
 import io.swell.shared.config.RecorderSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.ServiceTally;
+import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the load from the pusher once per interval, and records it. One request is under way at a time: if the disk
+ * Requests replicas from the directory and load from the pusher once per interval, and records them.
+ * One request is under way at a time: if the disk
  * is slow, samples become longer. If the recording fails it ends with a log message, and nothing else is affected.
  *
  * <p>It blocks while it writes, so it needs a dispatcher for blocking code. If the process is killed, the samples since
@@ -35,6 +42,11 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     /** The process leaves the cluster: writes the rest and ends. */
     public record Finish(ActorRef<Done> replyTo) implements Command {}
 
+    /** The parts of the same process that know what is recorded. */
+    public record Sources(ActorRef<PusherCommand> pusher, ActorRef<DirectoryCommand> directory, ServiceTally served) {}
+
+    private record ReplicasCounted(CountReplicas.Counted counted) implements Command {}
+
     private record Sampled(LoadSample sample) implements Command {}
 
     private enum Due implements Command {
@@ -44,7 +56,8 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     private final RecorderSettings settings;
     private final Path file;
     private final ProcessId process;
-    private final ActorRef<PusherCommand> pusher;
+    private final Sources sources;
+    private final ActorRef<CountReplicas.Counted> counts;
     private final ActorRef<LoadSample> samples;
     private final LongSupplier wallMillis;
     private final TimerScheduler<Command> timers;
@@ -56,22 +69,19 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     private int awaited;
 
     private long flushedMillis;
+    private Map<DeploymentId, Integer> replicas = Map.of();
+    private Map<DeploymentId, Integer> writtenReplicas = Map.of();
 
     /**
      * The recorder of a process.
      *
      * @param file for the recording
-     * @param pusher of the same process
      * @param wallMillis milliseconds since 1970
      */
     public static Behavior<Command> create(
-            RecorderSettings settings,
-            Path file,
-            ProcessId process,
-            ActorRef<PusherCommand> pusher,
-            LongSupplier wallMillis) {
+            RecorderSettings settings, Path file, ProcessId process, Sources sources, LongSupplier wallMillis) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new LoadRecorderActor(context, settings, file, process, pusher, wallMillis, timers)));
+                timers -> new LoadRecorderActor(context, settings, file, process, sources, wallMillis, timers)));
     }
 
     private LoadRecorderActor(
@@ -79,14 +89,15 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
             RecorderSettings settings,
             Path file,
             ProcessId process,
-            ActorRef<PusherCommand> pusher,
+            Sources sources,
             LongSupplier wallMillis,
             TimerScheduler<Command> timers) {
         super(context);
         this.settings = settings;
         this.file = file;
         this.process = process;
-        this.pusher = pusher;
+        this.sources = sources;
+        this.counts = context.messageAdapter(CountReplicas.Counted.class, ReplicasCounted::new);
         this.wallMillis = wallMillis;
         this.timers = timers;
         this.samples = context.messageAdapter(LoadSample.class, Sampled::new);
@@ -102,11 +113,18 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
+                .onMessage(ReplicasCounted.class, this::onReplicasCounted)
                 .onMessage(Sampled.class, this::onSampled)
                 .onMessage(Due.class, due -> ask())
                 .onMessage(Finish.class, this::onFinish)
                 .onSignal(PostStop.class, signal -> onPostStop())
                 .build();
+    }
+
+    private Behavior<Command> onReplicasCounted(ReplicasCounted message) {
+        replicas = message.counted().running();
+        sources.pusher().tell(new MetricsPusherActor.TakeSample(samples));
+        return this;
     }
 
     private Behavior<Command> onSampled(Sampled message) {
@@ -128,8 +146,12 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
             begun = true;
             to.begin(wallMillis.getAsLong() - nowMillis, process.uid(), sample.fromMillis());
         }
-        to.add(sample);
-        if (nowMillis - flushedMillis >= settings.flushInterval().toMillis()) {
+        boolean flushes = finisher != null
+                || nowMillis - flushedMillis >= settings.flushInterval().toMillis();
+        // A histogram is larger than the rest of a row, so there is one for each flush.
+        to.add(sample.with(replicas, writtenReplicas, flushes ? sources.served().take() : List.of()));
+        writtenReplicas = replicas;
+        if (flushes) {
             to.flush();
             flushedMillis = nowMillis;
         }
@@ -150,7 +172,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
 
     private Behavior<Command> ask() {
         awaited++;
-        pusher.tell(new MetricsPusherActor.TakeSample(samples));
+        sources.directory().tell(new CountReplicas(counts));
         return this;
     }
 

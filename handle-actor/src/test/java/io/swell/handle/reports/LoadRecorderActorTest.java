@@ -7,10 +7,14 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import io.swell.handle.directory.CountReplicas;
 import io.swell.handle.reports.MetricsPusherActor.TakeSample;
 import io.swell.shared.config.RecorderSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.ServiceTally;
+import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.recording.DamagedRecording;
 import io.swell.shared.recording.LoadRow;
@@ -24,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +48,9 @@ class LoadRecorderActorTest {
     private final TestProbe<PusherCommand> pusher = kit.createTestProbe(PusherCommand.class);
     private final TestProbe<Done> done = kit.createTestProbe(Done.class);
 
+    private final ServiceTally served = new ServiceTally();
+    private volatile Map<DeploymentId, Integer> replicas = Map.of();
+
     @AfterEach
     void stop() {
         kit.shutdownTestKit();
@@ -51,7 +59,16 @@ class LoadRecorderActorTest {
     private ActorRef<LoadRecorderActor.Command> record(Path file) {
         RecorderSettings settings =
                 new RecorderSettings(Optional.of(file), Duration.ofSeconds(1), Duration.ofSeconds(5), 2 << 20);
-        return kit.spawn(LoadRecorderActor.create(settings, file, PROCESS, pusher.getRef(), () -> 1_000_100));
+        ActorRef<DirectoryCommand> directory = kit.spawn(Behaviors.receiveMessage(question -> {
+            ((CountReplicas) question).replyTo().tell(new CountReplicas.Counted(replicas));
+            return Behaviors.same();
+        }));
+        return kit.spawn(LoadRecorderActor.create(
+                settings,
+                file,
+                PROCESS,
+                new LoadRecorderActor.Sources(pusher.getRef(), directory, served),
+                () -> 1_000_100));
     }
 
     /** Answers the next request for a sample. The wall clock stands at 1,000.1 s. */
@@ -114,7 +131,7 @@ class LoadRecorderActorTest {
         answer(100, 200, 2);
 
         done.expectMessage(Done.getInstance());
-        assertThat(read(file)).hasSize(3);
+        assertThat(read(file)).as("header, two samples and end mark").hasSize(4);
     }
 
     @Test
@@ -142,5 +159,23 @@ class LoadRecorderActorTest {
         done.expectMessage(Done.getInstance());
         pusher.expectNoMessage(Duration.ZERO);
         assertThat(Files.readString(file)).isEqualTo("dear diary");
+    }
+
+    @Test
+    void recordsReplicasAndServiceTimesOfAnIdleDeployment() throws Exception {
+        DeploymentId echo = new DeploymentId("echo");
+        Path file = folder.resolve("load.rec");
+        replicas = Map.of(echo, 3);
+        served.count(echo, 1_100_000);
+
+        finish(record(file));
+        answer(0, 100, 0);
+        answer(100, 200, 0);
+        done.expectMessage(Done.getInstance());
+
+        List<Entry> entries = read(file);
+        assertThat(entries.stream().flatMap(entry -> entry.sample().stream()).flatMap(sample -> sample.rows().stream()))
+                .containsExactly(new LoadRow(echo, 0, 0, 0, 0, 0, 0, 0, 3, List.of(0, 1)));
+        assertThat(entries.get(entries.size() - 1).endMillis()).hasValue(200);
     }
 }

@@ -1,12 +1,8 @@
 package io.swell.node.page;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.DispatcherSelector;
-import akka.http.javadsl.model.StatusCodes;
 import io.swell.controller.ControllerHosts;
-import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.node.management.ControllerClient;
-import io.swell.node.management.Refusal;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.page.view.DetailView;
 import io.swell.node.page.view.DetailView.Settings;
@@ -15,7 +11,6 @@ import io.swell.node.page.view.HeaderView.Controller;
 import io.swell.node.page.view.HistoryView;
 import io.swell.node.page.view.NodesView;
 import io.swell.node.page.view.SparklinesView;
-import io.swell.node.page.view.WhatIfView;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
@@ -25,20 +20,15 @@ import io.swell.shared.protocol.HistoryCommand.GetHistory;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what the page shows from the controller and from the history beside it. */
 final class ClusterQuestions {
 
     private static final int MINUTE = 60_000;
-
-    /** In characters; a key with thousands of parts could exceed the stack. */
-    private static final int LONGEST_KEY = 100;
 
     private final ActorSystem<?> system;
     private final ControllerClient controller;
@@ -47,15 +37,12 @@ final class ClusterQuestions {
     private final RecentHistory seconds;
     private final RecentHistory minutes;
     private final RecentHistory hour;
-    private final AtomicBoolean isPlaying = new AtomicBoolean();
 
-    /** @param configured deployments as this process read them */
-    ClusterQuestions(
-            ActorSystem<?> system, ControllerClient controller, Map<DeploymentId, DeploymentConfig> configured) {
+    ClusterQuestions(ActorSystem<?> system, ControllerClient controller, Configurations configurations) {
         this.system = system;
         this.controller = controller;
         this.history = new HistoryClient(system);
-        this.configurations = new Configurations(controller, configured);
+        this.configurations = configurations;
         this.seconds = recent(Duration.ofSeconds(10));
         this.minutes = recent(Duration.ofMinutes(5));
         this.hour = recent(Duration.ofHours(1));
@@ -138,53 +125,6 @@ final class ClusterQuestions {
                 })
                 .exceptionally(failure -> Overview.Past.NOTHING)
                 .thenApply(answer -> SparklinesView.of(answer.found(), this::slots));
-    }
-
-    /**
-     * Plays the last hour of a deployment again, one at a time: it takes a processor for up to some seconds.
-     *
-     * @param changes values by key
-     */
-    CompletionStage<WhatIfView> whatIf(DeploymentId deployment, Map<String, String> changes) {
-        changes.forEach(ClusterQuestions::check);
-        return controller
-                .configuration(deployment)
-                .exceptionallyCompose(failure -> {
-                    @Nullable DeploymentConfig known = configurations.known(deployment);
-                    return known == null
-                            ? CompletableFuture.failedFuture(failure)
-                            : CompletableFuture.completedFuture(Optional.of(known));
-                })
-                .thenCompose(found -> play(found.orElseThrow(() -> Refusal.notDeployed(deployment)), changes));
-    }
-
-    private CompletionStage<WhatIfView> play(DeploymentConfig present, Map<String, String> changes) {
-        if (!isPlaying.compareAndSet(false, true)) {
-            throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, "another replay is running; try again");
-        }
-        return history.steps(List.of(present.id()), GetHistory.AS_KEPT, 1)
-                .thenApplyAsync(
-                        past -> new WhatIf(present.id(), past.found(), past.knownMillis())
-                                .play(
-                                        Configurations.only(
-                                                present, system.settings().config()),
-                                        changes),
-                        system.dispatchers().lookup(DispatcherSelector.blocking()))
-                .whenComplete((view, failure) -> isPlaying.set(false));
-    }
-
-    /** Checks a setting: a request must not load a class of its choice, nor change anything but this deployment. */
-    private static void check(String key, String value) {
-        boolean isPolicy = key.equals("policy") || key.equals("autoscaling.policy");
-        if (isPolicy && !AutoscalingPolicy.names().contains(value)) {
-            throw Refusal.badRequest("policy", "must be one of " + String.join(", ", AutoscalingPolicy.names()), value);
-        }
-        if (key.length() > LONGEST_KEY
-                || !key.matches("[a-z0-9]+([.-][a-z0-9]+)*")
-                || key.startsWith("swell")
-                || key.startsWith("handler")) {
-            throw Refusal.badRequest("key", "must be a setting of autoscaling, such as upscale-delay", key);
-        }
     }
 
     private int slots(DeploymentId deployment) {

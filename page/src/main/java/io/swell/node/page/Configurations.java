@@ -1,11 +1,7 @@
 package io.swell.node.page;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigObject;
 import io.swell.node.management.ControllerClient;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -78,21 +74,6 @@ final class Configurations {
                 .filter(status -> !isKnown(status))
                 .limit(MOST_AT_ONCE)
                 .forEach(this::present);
-    }
-
-    /**
-     * The configuration of a process as if it had this deployment and no other.
-     *
-     * @param process configuration that has all other settings
-     */
-    static Config only(DeploymentConfig deployment, Config process) {
-        ConfigObject declared =
-                ConfigFactory.parseString(DeploymentText.of(deployment)).root();
-        return process.withValue(
-                        "swell.deployments",
-                        ConfigFactory.empty().root().withValue(deployment.id().name(), declared))
-                .withValue("swell.deployment-defaults", DeploymentText.reference())
-                .withValue("swell.budgets", ConfigFactory.empty().root());
     }
 
     private boolean isKnown(DeploymentStatus status) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Requests the history of the last hour from the node that runs the controller. */
 final class HistoryClient {
@@ -38,18 +39,23 @@ final class HistoryClient {
         return collect(deployments, "", stepMillis, steps, new ArrayList<>());
     }
 
-    private CompletionStage<HistoryAnswer> collect(
-            List<DeploymentId> deployments, String after, int stepMillis, int steps, List<DeploymentHistory> found) {
+    /** Everything that a replay of one deployment needs. */
+    CompletionStage<HistoryAnswer> forReplay(DeploymentId deployment) {
+        return ask(replyTo -> GetHistory.forReplay(deployment, replyTo));
+    }
+
+    private CompletionStage<HistoryAnswer> ask(Function<ActorRef<HistoryAnswer>, HistoryCommand> question) {
         List<Member> hosts = ControllerHosts.inOrder(system);
         if (hosts.isEmpty()) {
             return CompletableFuture.failedFuture(new TimeoutException("no node may host the controller"));
         }
-        ActorRef<HistoryCommand> keeper = ControllerHosts.history(system, hosts.get(0));
-        return AskPattern.<HistoryCommand, HistoryAnswer>ask(
-                        keeper,
-                        replyTo -> new GetHistory(deployments, after, stepMillis, steps, replyTo),
-                        TIMEOUT,
-                        system.scheduler())
+        return AskPattern.ask(
+                ControllerHosts.history(system, hosts.get(0)), question::apply, TIMEOUT, system.scheduler());
+    }
+
+    private CompletionStage<HistoryAnswer> collect(
+            List<DeploymentId> deployments, String after, int stepMillis, int steps, List<DeploymentHistory> found) {
+        return ask(replyTo -> new GetHistory(deployments, after, stepMillis, steps, replyTo))
                 .thenCompose(answer -> {
                     found.addAll(answer.found());
                     return answer.last() || answer.found().isEmpty()

@@ -18,6 +18,7 @@ import io.swell.node.management.RequestBody;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.simulator.replay.SettingChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * GET /page/deployment?name=X  one deployment, the same
  * GET /page/past?names=X,Y     the last hour of some, in sixty steps
  * POST /page/what-if?name=X    {"upscale-delay": "5s"}: the last hour of one again, with other settings
+ * POST /page/advice?name=X     better settings for that hour; {"searching": true} until they are found
  * </pre>
  *
  * Only {@code /} is meant for people; what the scripts ask for may change with them.
@@ -52,6 +54,9 @@ public final class PagePart implements ManagementPart {
         return new Routes(system, settings, controller);
     }
 
+    /** The answer while a search goes on. */
+    private record Unfinished(boolean searching) {}
+
     private static final class Routes implements Answers {
 
         private static final JsonMapper JSON = new JsonMapper();
@@ -62,16 +67,18 @@ public final class PagePart implements ManagementPart {
 
         private final ActorSystem<?> system;
         private final ClusterQuestions questions;
+        private final WhatIf whatIf;
         private final ActorRef<OverviewActor.Command> overview;
         private final LiveStreams streams = new LiveStreams();
 
         Routes(ActorSystem<?> system, SwellSettings settings, ControllerClient controller) {
             this.system = system;
-            this.questions = new ClusterQuestions(
-                    system,
+            Configurations configurations = new Configurations(
                     controller,
                     settings.deployments().stream()
                             .collect(Collectors.toMap(DeploymentConfig::id, Function.identity())));
+            this.questions = new ClusterQuestions(system, controller, configurations);
+            this.whatIf = new WhatIf(system, settings, controller, configurations);
             this.overview = system.systemActorOf(
                     OverviewActor.create(questions::overview, System::nanoTime), "swell-page-overview", Props.empty());
         }
@@ -104,8 +111,15 @@ public final class PagePart implements ManagementPart {
                 case "what-if" -> {
                     DeploymentId name = deployment(parameter(request, "name"));
                     yield Optional.of(RequestBody.read(request, system)
-                            .thenCompose(body -> questions.whatIf(name, changes(body)))
+                            .thenCompose(body -> whatIf.compare(name, new SettingChanges(changes(body))))
                             .thenApply(JsonResponses::ok));
+                }
+                case "advice" -> {
+                    DeploymentId name = deployment(parameter(request, "name"));
+                    yield Optional.of(RequestBody.read(request, system)
+                            .thenCompose(body -> whatIf.advise(name))
+                            .thenApply(advice ->
+                                    JsonResponses.ok(advice.isPresent() ? advice.get() : new Unfinished(true))));
                 }
                 default -> PageFiles.response(path.get(1)).map(CompletableFuture::completedFuture);
             };

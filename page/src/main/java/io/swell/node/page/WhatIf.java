@@ -1,244 +1,138 @@
 package io.swell.node.page;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
-import io.swell.node.page.view.WhatIfView;
-import io.swell.node.page.view.WhatIfView.Run;
-import io.swell.shared.config.ConfigProblem;
-import io.swell.shared.config.ConfigurationFile;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.http.javadsl.model.StatusCodes;
+import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.node.management.ControllerClient;
+import io.swell.node.management.Refusal;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.DeploymentText;
-import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
-import io.swell.simulator.Conditions;
-import io.swell.simulator.Outcome;
-import io.swell.simulator.Trace;
-import io.swell.simulator.swell.SwellPolicy;
-import io.swell.simulator.trace.HistoryTrace;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.simulator.replay.Advice;
+import io.swell.simulator.replay.Advisor;
+import io.swell.simulator.replay.Comparison;
+import io.swell.simulator.replay.RememberedLoad;
+import io.swell.simulator.replay.Replayer;
+import io.swell.simulator.replay.SettingChanges;
+import io.swell.simulator.trace.RequestLimit;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Replays the last hour of a deployment twice with the same requests: with its present configuration, which shows how
- * exact the replay is, and with other settings.
- */
+/** Replays the last hour of deployments: one comparison and one search at a time, since each takes a processor. */
 final class WhatIf {
 
-    /** A longer wait counts as late if {@code slo.wait} is not set; about what a person notices. */
-    private static final Duration USUAL_WAIT = Duration.ofMillis(500);
+    /** In characters; a key with thousands of parts could exceed the stack. */
+    private static final int LONGEST_KEY = 100;
 
-    private static final long SEED = 1;
+    /** How long a request waits for a search before it is answered without a result. */
+    private static final long PATIENCE_SECONDS = 5;
 
-    private final DeploymentId deployment;
-    private final List<DeploymentHistory> past;
-    private final long startMillis;
-    private final double seconds;
+    /** How long the result of a search stays for clients that ask again. */
+    private static final long KEPT_SECONDS = 5;
 
-    /**
-     * A replay of remembered load.
-     *
-     * @param past parts that follow each other, in which a controller watched
-     * @param knownMillis until when everything is known
-     */
-    WhatIf(DeploymentId deployment, List<DeploymentHistory> past, long knownMillis) {
-        this.deployment = deployment;
-        this.past = past;
-        this.startMillis = firstWatchedMillis(past, knownMillis);
-        this.seconds = (knownMillis - startMillis) / 1e3;
+    private final SwellSettings settings;
+    private final ControllerClient controller;
+    private final Configurations configurations;
+    private final HistoryClient history;
+    private final Executor blocking;
+    private final AtomicBoolean isPlaying = new AtomicBoolean();
+    private final Map<DeploymentId, CompletableFuture<Advice>> searches = new ConcurrentHashMap<>();
+
+    WhatIf(ActorSystem<?> system, SwellSettings settings, ControllerClient controller, Configurations configurations) {
+        this.settings = settings;
+        this.controller = controller;
+        this.configurations = configurations;
+        this.history = new HistoryClient(system);
+        this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     }
 
-    /**
-     * Runs both simulations.
-     *
-     * @param config of this process
-     * @param changes values by key, such as {@code upscale-delay}; {@code null} unsets a key, and a list is in JSON
-     * @throws InvalidConfiguration if the changes break a rule; names all problems
-     * @throws io.swell.shared.input.BadInput if no request came
-     */
-    WhatIfView play(Config config, Map<String, String> changes) {
-        SwellSettings present = SwellSettings.fromConfig(config);
-        SwellSettings proposed = proposed(config, changes);
-        Trace trace = HistoryTrace.of(deployment, past, startMillis, new SplittableRandom(SEED));
-        Optional<Duration> promised = configured(present).autoscaling().sloWait();
-        Duration lateAfter = promised.orElse(USUAL_WAIT);
-        ReplicaLine presentLine = new ReplicaLine();
-        ReplicaLine proposedLine = new ReplicaLine();
-        Outcome presentOutcome = play(present, trace, lateAfter, presentLine);
-        Outcome proposedOutcome = play(proposed, trace, lateAfter, proposedLine);
-        double until = Math.min(seconds, Math.min(presentLine.end(), proposedLine.end()));
-        List<Step> played = steps(until);
-        return new WhatIfView(
-                played.stream()
-                        .mapToDouble(step -> step.amount(Measure.WATCHED))
-                        .sum(),
-                lateAfter.toNanos() / 1e9,
-                played.stream().mapToDouble(WhatIf::provisioned).sum(),
-                promised.isEmpty() ? null : lateShare(played),
-                run(presentOutcome, presentLine, played),
-                run(proposedOutcome, proposedLine, played),
-                played.stream()
-                        .map(step -> startMillis / 1_000 + (long) step.from())
-                        .toList(),
-                hocon(changes));
+    /** Plays the present settings and changed ones. */
+    CompletionStage<Comparison> compare(DeploymentId deployment, SettingChanges changes) {
+        changes.values().forEach(WhatIf::check);
+        return replayer(deployment).thenApplyAsync(replayer -> play(replayer, changes), blocking);
     }
 
-    /** Problems name settings as the question does, without their section, and without a file, for there is none. */
-    private SwellSettings proposed(Config config, Map<String, String> changes) {
+    private Comparison play(Replayer replayer, SettingChanges changes) {
+        if (!isPlaying.compareAndSet(false, true)) {
+            throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, "another replay is running; try again");
+        }
         try {
-            return SwellSettings.fromConfig(with(config, changes));
-        } catch (InvalidConfiguration e) {
-            throw new InvalidConfiguration(e.problems().stream()
-                    .map(problem -> new ConfigProblem(
-                            problem.key().replaceFirst("^swell\\.deployments\\.[^.]+\\.(autoscaling\\.)?", ""),
-                            problem.rule(),
-                            problem.value(),
-                            ""))
-                    .toList());
+            return replayer.compare(
+                    changes.applyTo(replayer.present()),
+                    changes.hocon(replayer.present().id()));
+        } finally {
+            isPlaying.set(false);
         }
     }
 
-    private Config with(Config config, Map<String, String> changes) {
-        Config changed = config;
-        for (Map.Entry<String, String> change : changes.entrySet()) {
-            changed = changed.withValue(
-                    ConfigurationFile.fullKey(deployment, change.getKey()),
-                    DeploymentText.value(change.getValue(), "what if"));
-        }
-        return changed;
-    }
-
-    private DeploymentConfig configured(SwellSettings settings) {
-        return settings.deployments().stream()
-                .filter(each -> each.id().equals(deployment))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Outcome play(SwellSettings settings, Trace trace, Duration lateAfter, ReplicaLine line) {
-        DeploymentConfig config = configured(settings);
-        Conditions conditions = new Conditions(
-                config.maxOngoingRequests(),
-                startTime(),
-                lateAfter,
-                config.autoscaling().minReplicas(),
-                config.autoscaling().maxReplicas(),
-                (int) Math.round(firstRunning()));
-        return new SwellPolicy(
-                        config.autoscaling().policy(), config, settings.controller(), settings.metricsPusher(), 0.5)
-                .play(trace, conditions, line);
-    }
-
-    /**
-     * Estimates how long replicas took to start: replica-seconds spent on starts, divided by the number of replicas
-     * added.
-     */
-    private Duration startTime() {
-        double started = 0;
-        double before = firstRunning();
-        for (Step step : steps(seconds)) {
-            double running = step.mean(Measure.RUNNING);
-            started += Math.max(0, running - before);
-            before = running;
-        }
-        double spent = steps(seconds).stream()
-                .mapToDouble(step -> step.amount(Measure.STARTING))
-                .sum();
-        return started < 1 ? Duration.ZERO : Duration.ofMillis(Math.round(1_000 * spent / started));
-    }
-
-    private double firstRunning() {
-        return steps(seconds).stream()
-                .findFirst()
-                .map(step -> step.mean(Measure.RUNNING))
-                .orElse(0.0);
-    }
-
-    /** Counts only times with a controller, like the history of the real replicas. */
-    private static Run run(Outcome outcome, ReplicaLine line, List<Step> played) {
-        List<Double> means = played.stream()
-                .map(step -> line.seconds(step.from(), step.from() + step.seconds()) / step.seconds())
-                .toList();
-        double replicaSeconds = 0;
-        for (int i = 0; i < played.size(); i++) {
-            replicaSeconds += means.get(i) * played.get(i).amount(Measure.WATCHED);
-        }
-        return new Run(
-                replicaSeconds,
-                outcome.violationRate(),
-                outcome.waitP99(),
-                outcome.peakReplicas(),
-                outcome.scaleEvents(),
-                means.stream().map(mean -> Math.round(mean * 100) / 100.0).toList());
-    }
-
-    /** One step of the past, in seconds from the start. */
-    private record Step(DeploymentHistory part, int index, double from) {
-
-        double seconds() {
-            return part.stepMillis() / 1e3;
-        }
-
-        double amount(Measure measure) {
-            return part.amount(index, measure);
-        }
-
-        double mean(Measure measure) {
-            return amount(Measure.WATCHED) == 0 ? 0 : amount(measure) / amount(Measure.WATCHED);
-        }
-    }
-
-    private static double lateShare(List<Step> steps) {
-        double arrivals = steps.stream()
-                .mapToDouble(step -> step.amount(Measure.ARRIVALS))
-                .sum();
-        double late =
-                steps.stream().mapToDouble(step -> step.amount(Measure.LATE)).sum();
-        return arrivals == 0 ? 0 : Math.min(1, late / arrivals);
-    }
-
-    private static double provisioned(Step step) {
-        return step.amount(Measure.RUNNING) + step.amount(Measure.STARTING) + step.amount(Measure.DRAINING);
-    }
-
-    /** The steps that end before this time. */
-    private List<Step> steps(double until) {
-        List<Step> steps = new ArrayList<>();
-        for (DeploymentHistory part : past) {
-            for (int i = 0; i < part.steps(); i++) {
-                Step step = new Step(part, i, (part.startMillis() + (long) i * part.stepMillis() - startMillis) / 1e3);
-                if (step.from() >= 0 && step.from() + step.seconds() <= until) {
-                    steps.add(step);
-                }
+    /** Starts a search for better settings, or joins the one that runs. Empty if it needs longer; it goes on meanwhile. */
+    synchronized CompletionStage<Optional<Advice>> advise(DeploymentId deployment) {
+        @Nullable CompletableFuture<Advice> search = searches.get(deployment);
+        if (search == null) {
+            if (!searches.values().stream().allMatch(CompletableFuture::isDone)) {
+                throw new Refusal(
+                        StatusCodes.SERVICE_UNAVAILABLE, "a search for another deployment is running; try again");
             }
+            search = replayer(deployment)
+                    .thenApplyAsync(replayer -> new Advisor(replayer).advise(), blocking)
+                    .toCompletableFuture();
+            searches.put(deployment, search);
+            CompletionStage<Advice> unused = search.whenCompleteAsync(
+                    (advice, failure) -> searches.remove(deployment),
+                    CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS, Runnable::run));
         }
-        return steps;
+        return search.thenApply(Optional::of).completeOnTimeout(Optional.empty(), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static long firstWatchedMillis(List<DeploymentHistory> past, long knownMillis) {
-        for (DeploymentHistory part : past) {
-            for (int i = 0; i < part.steps(); i++) {
-                if (part.amount(i, Measure.WATCHED) > 0) {
-                    return part.startMillis() + (long) i * part.stepMillis();
-                }
-            }
-        }
-        return knownMillis;
+    private CompletionStage<Replayer> replayer(DeploymentId deployment) {
+        CompletionStage<Long> appliedMillis = controller
+                .deployment(deployment)
+                .thenApply(found -> found.flatMap(DeploymentStatus::applied)
+                        .map(applied -> applied.at())
+                        .orElse(0L))
+                .exceptionally(failure -> Long.MAX_VALUE);
+        return configuration(deployment)
+                .thenCompose(present -> history.forReplay(deployment).thenCombine(appliedMillis, (past, applied) -> {
+                    RememberedLoad remembered = new RememberedLoad(deployment, past);
+                    // A comparison and a search may run at once, and the node needs the other half for its work.
+                    RequestLimit limit =
+                            new RequestLimit(RequestLimit.ofProcess().most() / 4);
+                    return new Replayer(remembered.load(limit), present, settings, applied <= remembered.startMillis());
+                }));
     }
 
-    private String hocon(Map<String, String> changes) {
-        StringBuilder text = new StringBuilder();
-        new TreeMap<>(changes).forEach((key, value) -> text.append(ConfigurationFile.fullKey(deployment, key))
-                .append(" = ")
-                .append(value.matches("[A-Za-z0-9.-]+%?|\\[.*") ? value : ConfigUtil.quoteString(value))
-                .append('\n'));
-        return text.toString();
+    private CompletionStage<DeploymentConfig> configuration(DeploymentId deployment) {
+        return controller
+                .configuration(deployment)
+                .exceptionallyCompose(failure -> {
+                    @Nullable DeploymentConfig known = configurations.known(deployment);
+                    return known == null
+                            ? CompletableFuture.failedFuture(failure)
+                            : CompletableFuture.completedFuture(Optional.of(known));
+                })
+                .thenApply(found -> found.orElseThrow(() -> Refusal.notDeployed(deployment)));
+    }
+
+    /** Checks a setting: a request must not load a class of its choice, nor change anything but this deployment. */
+    private static void check(String key, String value) {
+        boolean isPolicy = key.equals("policy") || key.equals("autoscaling.policy");
+        if (isPolicy && !AutoscalingPolicy.names().contains(value)) {
+            throw Refusal.badRequest("policy", "must be one of " + String.join(", ", AutoscalingPolicy.names()), value);
+        }
+        if (key.length() > LONGEST_KEY
+                || !key.matches("[a-z0-9]+([.-][a-z0-9]+)*")
+                || key.startsWith("swell")
+                || key.startsWith("handler")) {
+            throw Refusal.badRequest("key", "must be a setting of autoscaling, such as upscale-delay", key);
+        }
     }
 }

@@ -126,8 +126,19 @@
 
 /** @typedef {{slots: number, promisedWait: number | null, autoscaling: Record<string, string>, policies: string[]}} Settings */
 
+/** @typedef {{ low: number, high: number }} Range */
+
 /**
- * @typedef {object} Run the result of one configuration
+ * @typedef {object} Advice the result of a search for better settings
+ * @property {Played} present
+ * @property {{ changes: Record<string, string>, estimate: Run }[]} suggestions best first
+ * @property {{ changes: Record<string, string>, replicaSeconds: number, late: number }[]} tried
+ */
+
+/**
+ * @typedef {object} Run the result of one configuration: the middle of several draws
+ * @property {Range} replicaSecondsRange
+ * @property {Range} lateRange
  * @property {number} replicaSeconds
  * @property {number} late
  * @property {number} waitP99
@@ -144,6 +155,7 @@
  * @property {number | null} ranLate null if it was not measured
  * @property {Run} configured
  * @property {Run} changed
+ * @property {{ level: "good" | "rough" | "none", sentence: string }} trust
  * @property {number[]} at
  * @property {string} configuration
  */

@@ -1,5 +1,6 @@
 // Replays the last hour with other settings.
 
+import { advice, changesText } from "./advice.js";
 import { fill, h, say } from "./dom.js";
 import { count, duration, percent } from "./format.js";
 import { ask } from "./live.js";
@@ -21,12 +22,14 @@ export function whatIf(name, drawn) {
   const play = h("button", { class: "main" }, "Play it again");
   const problem = h("p", { class: "problem", role: "alert" });
   const result = h("div", { class: "result", "aria-live": "polite" });
+  const suggested = advice(name, replay);
   const element = h(
     "section",
     { class: "card what-if", "aria-label": "What if" },
-    h("form", { onsubmit: send }, h("h2", {}, "What if"), keys, h("span", {}, "were"), value, policy, was, play),
+    h("form", { onsubmit: send }, h("h2", {}, "What if"), keys, h("span", {}, "were"), value, policy, was, suggested.button, play),
     problem,
     result,
+    suggested.element,
   );
 
   function edit() {
@@ -46,15 +49,23 @@ export function whatIf(name, drawn) {
   }
 
   /** @param {SubmitEvent} event */
-  async function send(event) {
+  function send(event) {
     event.preventDefault();
+    replay({ [keys.value]: keys.value === "policy" ? policy.value : value.value.trim() });
+  }
+
+  /** @param {Record<string, string>} changes */
+  async function replay(changes) {
     play.disabled = true;
     say(problem, "");
     try {
-      const proposed = keys.value === "policy" ? policy.value : value.value.trim();
-      const played = await ask("/page/what-if?name=" + name, { [keys.value]: proposed });
-      fill(result, ...outcome(played, `${keys.value} ${proposed}`));
-      drawn(played);
+      const played = await ask("/page/what-if?name=" + name, changes);
+      const canTell = played.trust.level !== "none";
+      fill(result, ...(canTell ? outcome(played, changesText(changes)) : [h("p", { class: "answer" }, played.trust.sentence), table(played)]));
+      drawn(canTell ? played : null);
+      if (canTell && !suggested.element.hasChildNodes()) {
+        suggested.search();
+      }
     } catch (error) {
       say(problem, error instanceof Error ? error.message : String(error));
       fill(result);
@@ -104,7 +115,8 @@ export function proposal(key, now) {
  * @param {import("./types.js").Played} played
  * @param {string} change
  */
-function outcome({ seconds, lateAfter, ranReplicaSeconds, ranLate, configured, changed, configuration }, change) {
+function outcome(played, change) {
+  const { configured, changed, configuration, trust } = played;
   const copy = h(
     "button",
     {
@@ -115,34 +127,44 @@ function outcome({ seconds, lateAfter, ranReplicaSeconds, ranLate, configured, c
     },
     "Copy",
   );
-  /** @type {[string, string, string, string][]} */
-  const rows = [
-    ["Replica-seconds", count(ranReplicaSeconds), count(configured.replicaSeconds), count(changed.replicaSeconds)],
-    [`Requests that waited over ${duration(lateAfter)}`, ranLate === null ? "" : percent(ranLate), percent(configured.late), percent(changed.late)],
-    ["Longest wait of 99 % of requests", "", duration(configured.waitP99), duration(changed.waitP99)],
-    ["Most replicas at once", "", count(configured.peak), count(changed.peak)],
-    ["Times scaled", "", count(configured.changes), count(changed.changes)],
-  ];
-  const error = ranReplicaSeconds > 0 ? configured.replicaSeconds / ranReplicaSeconds - 1 : 0;
-  const compared = Math.abs(error) < NOTHING ? "exactly as many" : `${percent(Math.abs(error))} ${error > 0 ? "more" : "fewer"}`;
   return [
     h("p", { class: "answer" }, ...answer(configured, changed)),
-    h(
-      "table",
-      {},
-      h("thead", {}, h("tr", {}, h("th", {}, `Last ${duration(seconds)}`), h("th", {}, "as it ran"), h("th", {}, "replayed"), h("th", {}, change))),
-      h("tbody", {}, ...rows.map(([title, ...cells]) => h("tr", {}, h("th", {}, title), ...cells.map((cell) => h("td", {}, cell))))),
-    ),
-    h(
-      "p",
-      { class: "exact" },
-      `How exact is this? With the present settings the replay took ${compared} replica-seconds than the deployment did. It knows arrivals to within 2 s, or 20 s before the last five minutes, and only the mean duration of requests.`.replace(
-        "exactly as many replica-seconds than",
-        "as many replica-seconds as",
-      ),
-    ),
+    table(played, change),
+    h("p", { class: "exact" }, trust.sentence),
     h("div", { class: "copy" }, h("code", {}, configuration.trim()), copy),
   ];
+}
+
+/**
+ * @param {import("./types.js").Played} played
+ * @param {string} [change] without it, there is no column for the change
+ */
+function table({ seconds, lateAfter, ranReplicaSeconds, ranLate, configured, changed }, change) {
+  const runs = change ? [configured, changed] : [configured];
+  /** @type {[string, string, (run: import("./types.js").Run) => import("./dom.js").Child[]][]} */
+  const rows = [
+    ["Replica-seconds", count(ranReplicaSeconds), (run) => ranged(run.replicaSeconds, run.replicaSecondsRange, count)],
+    [`Requests that waited over ${duration(lateAfter)}`, ranLate === null ? "" : percent(ranLate), (run) => ranged(run.late, run.lateRange, percent)],
+    ["Longest wait of 99 % of requests", "", (run) => [duration(run.waitP99)]],
+    ["Most replicas at once", "", (run) => [count(run.peak)]],
+    ["Times scaled", "", (run) => [count(run.changes)]],
+  ];
+  const headings = [`Last ${duration(seconds)}`, "as it ran", "replayed", change];
+  return h(
+    "table",
+    {},
+    h("thead", {}, h("tr", {}, ...headings.map((heading) => heading && h("th", {}, heading)))),
+    h("tbody", {}, ...rows.map(([title, ran, cell]) => h("tr", {}, h("th", {}, title), h("td", {}, ran), ...runs.map((run) => h("td", {}, ...cell(run)))))),
+  );
+}
+
+/**
+ * @param {number} middle
+ * @param {import("./types.js").Range} range
+ * @param {(value: number) => string} format
+ */
+function ranged(middle, { low, high }, format) {
+  return [format(middle), format(low) !== format(high) && h("small", { title: "Range of all draws" }, `${format(low)} to ${format(high)}`)];
 }
 
 /**

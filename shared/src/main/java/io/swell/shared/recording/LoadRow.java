@@ -4,12 +4,14 @@ import static io.swell.shared.load.LoadCounters.ARRIVALS;
 import static io.swell.shared.load.LoadCounters.COMPLETIONS;
 import static io.swell.shared.load.LoadCounters.FAILURES;
 import static io.swell.shared.load.LoadCounters.FAILURES_IN_QUEUE;
+import static io.swell.shared.load.LoadCounters.LATE_WAITS;
 import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadSnapshot;
+import java.util.List;
 
 /**
  * The load of one deployment in one process within a sample. Counts are of that period only; integrals are in
@@ -21,6 +23,10 @@ import io.swell.shared.load.LoadSnapshot;
  * @param rejections requests that never reached a replica: refused ones, and those that ended in the queue
  * @param runningMicros integral of the requests assigned to a replica
  * @param queuedMicros integral of the requests waiting at a handle
+ * @param lateWaits requests that waited longer than {@code slo.wait}; 0 in format 1
+ * @param replicas running in the whole cluster at the end of the sample, or {@link #UNKNOWN}
+ * @param serviceCounts service times since the last row that has any, for the first buckets of {@link
+ *     io.swell.shared.load.WaitHistogram}
  */
 public record LoadRow(
         DeploymentId deployment,
@@ -29,7 +35,13 @@ public record LoadRow(
         long failures,
         long rejections,
         long runningMicros,
-        long queuedMicros) {
+        long queuedMicros,
+        long lateWaits,
+        int replicas,
+        List<Integer> serviceCounts) {
+
+    /** The number of replicas in format 1, and before the controller has sent routes. */
+    public static final int UNKNOWN = -1;
 
     public LoadRow {
         if (arrivals < 0
@@ -37,9 +49,49 @@ public record LoadRow(
                 || failures < 0
                 || rejections < 0
                 || runningMicros < 0
-                || queuedMicros < 0) {
+                || queuedMicros < 0
+                || lateWaits < 0
+                || replicas < UNKNOWN
+                || serviceCounts.stream().anyMatch(count -> count < 0)) {
             throw new IllegalArgumentException("a row must have no negative value, has: " + deployment);
         }
+    }
+
+    /** A row with the values of format 1. */
+    public LoadRow(
+            DeploymentId deployment,
+            long arrivals,
+            long completions,
+            long failures,
+            long rejections,
+            long runningMicros,
+            long queuedMicros) {
+        this(
+                deployment,
+                arrivals,
+                completions,
+                failures,
+                rejections,
+                runningMicros,
+                queuedMicros,
+                0,
+                UNKNOWN,
+                List.of());
+    }
+
+    /** The same with the values that meters do not have. */
+    LoadRow with(int running, List<Integer> counts) {
+        return new LoadRow(
+                deployment,
+                arrivals,
+                completions,
+                failures,
+                rejections,
+                runningMicros,
+                queuedMicros,
+                lateWaits,
+                running,
+                counts);
     }
 
     /** The difference between two readings of the same meters. */
@@ -52,7 +104,10 @@ public record LoadRow(
                 after.get(FAILURES) - before.get(FAILURES) - failuresInQueue,
                 after.get(REJECTIONS) - before.get(REJECTIONS) + failuresInQueue,
                 after.get(RUNNING_MICROS) - before.get(RUNNING_MICROS),
-                after.get(QUEUED_MICROS) - before.get(QUEUED_MICROS));
+                after.get(QUEUED_MICROS) - before.get(QUEUED_MICROS),
+                after.get(LATE_WAITS) - before.get(LATE_WAITS),
+                UNKNOWN,
+                List.of());
     }
 
     /** Whether nothing happened. */

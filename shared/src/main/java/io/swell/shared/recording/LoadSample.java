@@ -1,6 +1,14 @@
 package io.swell.shared.recording;
 
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ServiceTimes;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The load of all deployments of a process within a period. Times are milliseconds since the recording started.
@@ -17,5 +25,27 @@ public record LoadSample(long fromMillis, long toMillis, List<LoadRow> rows) {
                     "a sample must end after it begins, was: from " + fromMillis + " to " + toMillis);
         }
         rows = List.copyOf(rows);
+    }
+
+    /**
+     * The same with replicas and service times. An idle deployment gets a row if there is news of either.
+     *
+     * @param replicas running now, by deployment
+     * @param before the same at the previous sample
+     */
+    public LoadSample with(
+            Map<DeploymentId, Integer> replicas, Map<DeploymentId, Integer> before, List<ServiceTimes> served) {
+        Map<DeploymentId, List<Integer>> counts = new HashMap<>();
+        served.forEach(times -> counts.put(
+                times.deployment(), Arrays.stream(times.counts()).boxed().toList()));
+        Map<DeploymentId, LoadRow> all = new LinkedHashMap<>();
+        rows.forEach(row -> all.put(row.deployment(), row));
+        Stream<DeploymentId> scaled =
+                replicas.keySet().stream().filter(id -> !Objects.equals(replicas.get(id), before.get(id)));
+        Stream.concat(scaled, counts.keySet().stream())
+                .forEach(id -> all.putIfAbsent(id, new LoadRow(id, 0, 0, 0, 0, 0, 0)));
+        all.replaceAll(
+                (id, row) -> row.with(replicas.getOrDefault(id, LoadRow.UNKNOWN), counts.getOrDefault(id, List.of())));
+        return new LoadSample(fromMillis, toMillis, List.copyOf(all.values()));
     }
 }

@@ -10,24 +10,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the frames of a recording: headers, and blocks of samples. A block is the byte {@link #BLOCK}, the
  * length of its body as a varint, the CRC-32 of the body in 4 bytes, and the body, which {@link SampleDecoder} reads.
+ * The mark that ends a part is framed likewise, with {@link #END}; its body is the end of the last sample in 8 bytes.
  */
 final class RecordingFrames implements Closeable {
 
     static final byte BLOCK = 'B';
+    static final byte END = 'E';
+    static final int END_BYTES = 2 + Integer.BYTES + Long.BYTES;
 
     /** Longest block; limits the memory that a broken file can use. */
     static final int LONGEST_BODY = 1 << 20;
 
     private static final int LONGEST_LENGTH = 4;
 
-    /** A header or a block. */
-    record Frame(Optional<RecordingHeader> header, byte[] body) {}
+    /** A header, a block or an end mark. */
+    record Frame(Optional<RecordingHeader> header, byte[] body, OptionalLong endMillis) {}
 
     private final InputStream in;
     private long offset;
@@ -64,7 +68,10 @@ final class RecordingFrames implements Closeable {
             return header((byte) first);
         }
         if (first == BLOCK) {
-            return block();
+            return new Frame(Optional.empty(), body(), OptionalLong.empty());
+        }
+        if (first == END) {
+            return end();
         }
         throw damaged("must be a header or a block");
     }
@@ -78,7 +85,7 @@ final class RecordingFrames implements Closeable {
         }
         require(read == bytes.length);
         try {
-            Frame frame = new Frame(Optional.of(RecordingHeader.of(bytes)), new byte[0]);
+            Frame frame = new Frame(Optional.of(RecordingHeader.of(bytes)), new byte[0], OptionalLong.empty());
             offset += bytes.length;
             return frame;
         } catch (IllegalArgumentException e) {
@@ -86,7 +93,16 @@ final class RecordingFrames implements Closeable {
         }
     }
 
-    private Frame block() throws IOException, DamagedRecording {
+    private Frame end() throws IOException, DamagedRecording {
+        byte[] body = body();
+        if (body.length != Long.BYTES) {
+            throw damaged("must have the time of the end");
+        }
+        return new Frame(
+                Optional.empty(), body, OptionalLong.of(ByteBuffer.wrap(body).getLong()));
+    }
+
+    private byte[] body() throws IOException, DamagedRecording {
         byte[] length = lengthBytes();
         int size = size(length);
         byte[] checksum = in.readNBytes(Integer.BYTES);
@@ -96,7 +112,7 @@ final class RecordingFrames implements Closeable {
             throw damaged("must have the checksum it was written with");
         }
         offset += 1 + length.length + Integer.BYTES + size;
-        return new Frame(Optional.empty(), body);
+        return body;
     }
 
     private byte[] lengthBytes() throws IOException, DamagedRecording {
@@ -132,8 +148,16 @@ final class RecordingFrames implements Closeable {
 
     /** Makes a block of a body. */
     static byte[] block(byte[] body) {
+        return frame(BLOCK, body);
+    }
+
+    static byte[] endMark(long endMillis) {
+        return frame(END, ByteBuffer.allocate(Long.BYTES).putLong(endMillis).array());
+    }
+
+    private static byte[] frame(byte kind, byte[] body) {
         ByteBuffer out = ByteBuffer.allocate(1 + LONGEST_LENGTH + Integer.BYTES + body.length);
-        out.put(BLOCK);
+        out.put(kind);
         Varint.write(body.length, out);
         out.putInt(checksum(body)).put(body);
         return Arrays.copyOf(out.array(), out.position());

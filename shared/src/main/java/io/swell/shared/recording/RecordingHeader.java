@@ -12,20 +12,31 @@ import java.util.zip.CRC32;
  * @param startMillis start of the recording in milliseconds since 1970, from which times of samples count
  * @param process uid of the process
  * @param beginMillis start of this part, in milliseconds since the start of the recording
+ * @param version of the format of this part
  */
-public record RecordingHeader(long startMillis, long process, long beginMillis) {
+public record RecordingHeader(long startMillis, long process, long beginMillis, int version) {
 
     static final int BYTES = 37;
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     private static final byte[] MAGIC = "SWELLREC".getBytes(StandardCharsets.US_ASCII);
 
     /** The first byte; no other frame begins with it. */
     static final byte FIRST = MAGIC[0];
 
+    /** A header of the present format. */
+    public RecordingHeader(long startMillis, long process, long beginMillis) {
+        this(startMillis, process, beginMillis, VERSION);
+    }
+
+    /** Whether the part ends with a mark if it is complete. */
+    public boolean hasEndMark() {
+        return version > 1;
+    }
+
     byte[] bytes() {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
-        out.put(MAGIC).put((byte) VERSION).putLong(startMillis).putLong(process).putLong(beginMillis);
+        out.put(MAGIC).put((byte) version).putLong(startMillis).putLong(process).putLong(beginMillis);
         return out.putInt(checksum(out.array())).array();
     }
 
@@ -33,7 +44,7 @@ public record RecordingHeader(long startMillis, long process, long beginMillis) 
      * The inverse of {@link #bytes}.
      *
      * @param bytes {@link #BYTES} of them
-     * @throws IllegalArgumentException if they are not a header of this version
+     * @throws IllegalArgumentException if they are not a header of a known version
      */
     static RecordingHeader of(byte[] bytes) {
         if (!isMagic(bytes)) {
@@ -41,10 +52,10 @@ public record RecordingHeader(long startMillis, long process, long beginMillis) 
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, MAGIC.length, BYTES - MAGIC.length);
         byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("must be of version " + VERSION + ", is of version " + version);
+        if (version < 1 || version > VERSION) {
+            throw new IllegalArgumentException("must be of version 1 to " + VERSION + ", is of version " + version);
         }
-        RecordingHeader header = new RecordingHeader(in.getLong(), in.getLong(), in.getLong());
+        RecordingHeader header = new RecordingHeader(in.getLong(), in.getLong(), in.getLong(), version);
         if (in.getInt() != checksum(bytes)) {
             throw new IllegalArgumentException("must have the checksum it was written with");
         }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a recording from its beginning, sample by sample. */
@@ -19,12 +20,11 @@ public final class RecordingReader implements Closeable {
     private final Deque<LoadSample> waiting = new ArrayDeque<>();
 
     /**
-     * An entry: the header of a part, or a sample of that part.
+     * An entry: the header of a part, a sample of that part, or its end. The other two are empty.
      *
-     * @param header empty for a sample
-     * @param sample empty for a header
+     * @param endMillis since the start of the recording
      */
-    public record Entry(Optional<RecordingHeader> header, Optional<LoadSample> sample) {}
+    public record Entry(Optional<RecordingHeader> header, Optional<LoadSample> sample, OptionalLong endMillis) {}
 
     private RecordingReader(RecordingFrames frames) {
         this.frames = frames;
@@ -70,13 +70,13 @@ public final class RecordingReader implements Closeable {
             if (frame == null) {
                 return null;
             }
-            if (frame.header().isPresent()) {
-                decoder.begin();
-                return new Entry(frame.header(), Optional.empty());
+            if (frame.header().isPresent() || frame.endMillis().isPresent()) {
+                frame.header().ifPresent(decoder::begin);
+                return new Entry(frame.header(), Optional.empty(), frame.endMillis());
             }
             decode(frame.body(), offset);
         }
-        return new Entry(Optional.empty(), Optional.of(waiting.remove()));
+        return new Entry(Optional.empty(), Optional.of(waiting.remove()), OptionalLong.empty());
     }
 
     private void decode(byte[] body, long offset) throws DamagedRecording {

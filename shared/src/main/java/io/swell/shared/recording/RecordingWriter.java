@@ -31,10 +31,11 @@ public final class RecordingWriter implements Closeable {
     private final List<LoadSample> pending = new ArrayList<>();
     private FileChannel channel;
     private @Nullable RecordingHeader header;
+    private long lastMillis;
 
     private RecordingWriter(Path file, long maxBytes) throws IOException {
         this.file = file;
-        this.mostBytes = maxBytes / 2;
+        this.mostBytes = maxBytes / 2 - RecordingFrames.END_BYTES;
         this.channel = locked(file);
     }
 
@@ -137,6 +138,7 @@ public final class RecordingWriter implements Closeable {
         if (channel.position() + RecordingHeader.BYTES > mostBytes) {
             roll();
         }
+        lastMillis = nowMillis;
         begin(new RecordingHeader(startMillis, process, nowMillis));
     }
 
@@ -155,6 +157,7 @@ public final class RecordingWriter implements Closeable {
         if (header == null) {
             throw new IllegalStateException("a recording must begin before its first sample");
         }
+        lastMillis = sample.toMillis();
         List<LoadRow> rows = sample.rows();
         for (int from = 0; from < rows.size(); from += SampleEncoder.MOST_ROWS) {
             int to = Math.min(rows.size(), from + SampleEncoder.MOST_ROWS);
@@ -175,6 +178,7 @@ public final class RecordingWriter implements Closeable {
         }
         byte[] block = encoder.take();
         if (channel.position() + block.length > mostBytes) {
+            write(RecordingFrames.endMark(pending.get(0).fromMillis()));
             roll();
             begin(new RecordingHeader(
                     current.startMillis(), current.process(), pending.get(0).fromMillis()));
@@ -198,12 +202,16 @@ public final class RecordingWriter implements Closeable {
         }
     }
 
-    /** Writes the samples that were added, and releases the file. */
+    /** Writes the samples that were added and the end mark, and releases the file. */
     @Override
     public void close() throws IOException {
         try {
             flush();
+            if (header != null) {
+                write(RecordingFrames.endMark(lastMillis));
+            }
         } finally {
+            header = null;
             channel.close();
         }
     }

@@ -1,6 +1,7 @@
 package io.swell.shared.recording;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -14,9 +15,11 @@ import java.util.zip.Inflater;
 final class SampleDecoder {
 
     private final List<DeploymentId> deployments = new ArrayList<>();
+    private boolean isFormat1;
 
     /** A new header follows: names are defined again. */
-    void begin() {
+    void begin(RecordingHeader header) {
+        isFormat1 = header.version() == 1;
         deployments.clear();
     }
 
@@ -93,7 +96,7 @@ final class SampleDecoder {
         return deployments.get((int) number);
     }
 
-    private static LoadRow row(DeploymentId deployment, ByteBuffer in) {
+    private LoadRow row(DeploymentId deployment, ByteBuffer in) {
         return new LoadRow(
                 deployment,
                 Varint.read(in),
@@ -101,6 +104,21 @@ final class SampleDecoder {
                 Varint.read(in),
                 Varint.read(in),
                 Varint.read(in),
-                Varint.read(in));
+                Varint.read(in),
+                isFormat1 ? 0 : Varint.read(in),
+                isFormat1 ? LoadRow.UNKNOWN : Math.toIntExact(Varint.readSigned(in)),
+                isFormat1 ? List.of() : serviceCounts(in));
+    }
+
+    private static List<Integer> serviceCounts(ByteBuffer in) {
+        long buckets = Varint.read(in);
+        if (buckets < 0 || buckets > WaitHistogram.BUCKETS) {
+            throw new IllegalArgumentException("must hold histograms of at most " + WaitHistogram.BUCKETS + " buckets");
+        }
+        List<Integer> counts = new ArrayList<>();
+        while (counts.size() < buckets) {
+            counts.add(Math.toIntExact(Varint.read(in)));
+        }
+        return List.copyOf(counts);
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.shared.recording;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.Varint;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -14,19 +15,22 @@ import java.util.zip.Deflater;
  * Encodes samples as the body of a block: the length of what follows before it was compressed, as a varint, then
  * DEFLATE without a header. Inside, all numbers are varints: for each sample the milliseconds from the end of the one
  * before, with sign, or in a block's first from the start of the recording; its length in milliseconds; and how many
- * rows follow. For each row the step from the number of the row before, with sign, and its six values. A deployment
+ * rows follow. For each row the step from the number of the row before, with sign, and its values. A deployment
  * gets the next number with its first row since the header; its name, length first, stands there once.
+ *
+ * <p>Format 1 has the first six values of a {@link LoadRow}. Format 2 adds late requests, replicas with sign, and the counts
+ * of service times, their number first.
  */
 final class SampleEncoder {
 
     /** Most rows of a sample; the others go into a further one of the same period. */
-    static final int MOST_ROWS = 4_096;
+    static final int MOST_ROWS = 1_024;
 
     /** Size of a full block, in bytes before compression. */
     private static final int FULL = 64 * 1024;
 
-    /** Most bytes of a row: eight numbers and a name. */
-    private static final int LONGEST_ROW = 8 * 10 + 63;
+    /** Most bytes of a row: eleven numbers, a name and a histogram. */
+    private static final int LONGEST_ROW = 11 * 10 + 63 + 5 * WaitHistogram.BUCKETS;
 
     private static final int LONGEST_HEAD = 3 * 10;
 
@@ -67,6 +71,10 @@ final class SampleEncoder {
         Varint.write(row.rejections(), plain);
         Varint.write(row.runningMicros(), plain);
         Varint.write(row.queuedMicros(), plain);
+        Varint.write(row.lateWaits(), plain);
+        Varint.writeSigned(row.replicas(), plain);
+        Varint.write(row.serviceCounts().size(), plain);
+        row.serviceCounts().forEach(count -> Varint.write(count, plain));
         return number;
     }
 

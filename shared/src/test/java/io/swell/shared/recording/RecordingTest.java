@@ -55,7 +55,7 @@ class RecordingTest {
         Recordings.write(file, UNBOUNDED, List.of(new LoadSample(0, 1_000, rows)), 1);
 
         List<LoadSample> read = Recordings.read(file);
-        assertThat(read).hasSize(3).allMatch(sample -> sample.fromMillis() == 0 && sample.toMillis() == 1_000);
+        assertThat(read).hasSize(10).allMatch(sample -> sample.fromMillis() == 0 && sample.toMillis() == 1_000);
         assertThat(read.stream().flatMap(sample -> sample.rows().stream())).containsExactlyElementsOf(rows);
     }
 
@@ -84,7 +84,7 @@ class RecordingTest {
         byte[] whole = Files.readAllBytes(file);
         List<LoadSample> withoutEmpty = Recordings.withoutEmpty(samples);
 
-        for (int place = 0; place < whole.length; place++) {
+        for (int place = 0; place < whole.length - RecordingFrames.END_BYTES; place++) {
             byte[] broken = whole.clone();
             broken[place] ^= (byte) (1 << (place % 8));
             Files.write(file, broken);
@@ -104,9 +104,9 @@ class RecordingTest {
                 .isInstanceOf(DamagedRecording.class)
                 .hasMessageMatching("a frame must be complete, but the file ends within it, at byte \\d+");
         byte[] later = whole.clone();
-        later[8] = 2;
+        later[8] = 3;
         Files.write(file, later);
-        assertThatThrownBy(this::readAll).hasMessage("a frame must be of version 1, is of version 2, at byte 0");
+        assertThatThrownBy(this::readAll).hasMessage("a frame must be of version 1 to 2, is of version 3, at byte 0");
         Files.writeString(file, "second,requests\n");
         assertThatThrownBy(this::readAll).hasMessage("a frame must start like a recording, at byte 0");
     }
@@ -143,7 +143,7 @@ class RecordingTest {
         List<LoadSample> second = Recordings.samples(new Random(6), 10, 5);
         Recordings.write(file, UNBOUNDED, first, 1);
         byte[] whole = Files.readAllBytes(file);
-        Files.write(file, Arrays.copyOf(whole, whole.length - 3));
+        Files.write(file, Arrays.copyOf(whole, whole.length - RecordingFrames.END_BYTES - 3));
 
         Recordings.write(file, UNBOUNDED, second, 4);
 
@@ -173,7 +173,7 @@ class RecordingTest {
         List<LoadSample> samples = Recordings.samples(new Random(8), 10, 3);
         Recordings.write(RecordingWriter.old(file), UNBOUNDED, samples, 1);
         byte[] later = Files.readAllBytes(RecordingWriter.old(file));
-        later[8] = 2; // its version
+        later[8] = 3; // its version
         Files.write(file, later);
 
         Recordings.write(file, UNBOUNDED, samples, 1);

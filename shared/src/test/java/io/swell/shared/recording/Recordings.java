@@ -37,7 +37,10 @@ final class Recordings {
                         any(random),
                         any(random),
                         any(random),
-                        any(random)));
+                        any(random),
+                        any(random),
+                        random.nextInt(100) - 1,
+                        random.ints(random.nextInt(5), 0, 1_000).boxed().toList()));
             }
         }
         return rows;

@@ -1,9 +1,11 @@
 package io.swell.simulator.trace;
 
 import io.swell.shared.recording.LoadRow;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The load of a deployment within a sample, in one process.
+ * The load of a deployment within a sample.
  *
  * @param from start, in seconds from the start of the trace
  * @param to end, in the same unit
@@ -11,11 +13,57 @@ import io.swell.shared.recording.LoadRow;
  * @param ends requests that ended at a replica, successful or not
  * @param busySeconds busy slots, over time
  */
-public record RecordedSpan(double from, double to, long arrivals, long ends, double busySeconds) {
+public record RecordedSpan(double from, double to, long arrivals, double ends, double busySeconds) {
+
+    /** In seconds. In longer spans, jumps would turn a wave into stairs. */
+    private static final double LONGEST_WITH_JUMP = 3;
+
+    /** Counts that differ by fewer standard deviations may have the same rate. */
+    private static final double SIGNIFICANT = 3;
 
     public static RecordedSpan of(double from, double to, LoadRow row) {
         return new RecordedSpan(
-                from, to, row.arrivals(), row.completions() + row.failures(), row.runningMicros() / 1e6);
+                from, to, row.arrivals(), (double) (row.completions() + row.failures()), row.runningMicros() / 1e6);
+    }
+
+    /**
+     * Splits each span whose rate lies between the clearly different rates of its neighbours, at the instant at which a jump
+     * from one to the other gives its count. The first moments of a burst decide how many requests are late.
+     *
+     * @param spans of one source, in order; no request came in the gaps between them
+     */
+    public static List<RecordedSpan> withJumps(List<RecordedSpan> spans) {
+        List<RecordedSpan> split = new ArrayList<>(spans.size());
+        for (int i = 0; i < spans.size(); i++) {
+            RecordedSpan span = spans.get(i);
+            double before =
+                    i > 0 && spans.get(i - 1).to == span.from ? spans.get(i - 1).rate() : 0;
+            double after = i + 1 < spans.size() && spans.get(i + 1).from == span.to
+                    ? spans.get(i + 1).rate()
+                    : 0;
+            split.addAll(span.split(before * span.length(), after * span.length()));
+        }
+        return split;
+    }
+
+    private List<RecordedSpan> split(double before, double after) {
+        double share = (arrivals - after) / (before - after);
+        boolean isJump = Math.abs(before - after) > SIGNIFICANT * Math.sqrt(before + after);
+        double at = from + share * length();
+        if (!(isJump && length() <= LONGEST_WITH_JUMP && at > from && at < to)) {
+            return List.of(this);
+        }
+        long first = Math.round(share * before);
+        return List.of(
+                new RecordedSpan(from, at, first, ends, busySeconds), new RecordedSpan(at, to, arrivals - first, 0, 0));
+    }
+
+    private double length() {
+        return to - from;
+    }
+
+    private double rate() {
+        return arrivals / length();
     }
 
     double middle() {

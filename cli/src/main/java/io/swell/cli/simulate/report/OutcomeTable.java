@@ -47,6 +47,12 @@ public final class OutcomeTable {
     public static List<String> lines(Report report) {
         List<String> lines = new ArrayList<>(List.of(report.heading(), ""));
         lines.addAll(TextTable.ofRows(rows(report)).lines());
+        report.trace().ran().ifPresent(ran -> {
+            lines.add("");
+            lines.add("As it ran: " + Figures.whole(ran.cost(report.conditions().coldStart())) + " replica-seconds"
+                    + (ran.late() > 0 ? ", " + Figures.percent(ran.late()) + " late" : "")
+                    + ". The table is one random draw (--seed); swell advise gives the middle of several.");
+        });
         report.bound().ifPresent(bound -> {
             lines.add("");
             lines.addAll(Report.sentences(bound));

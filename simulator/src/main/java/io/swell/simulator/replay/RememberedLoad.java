@@ -1,0 +1,187 @@
+package io.swell.simulator.replay;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.DeploymentHistory;
+import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.HistoryAnswer;
+import io.swell.shared.protocol.ReplayHistory;
+import io.swell.simulator.trace.RealRun;
+import io.swell.simulator.trace.RecordedLoad;
+import io.swell.simulator.trace.RecordedSpan;
+import io.swell.simulator.trace.RequestLimit;
+import io.swell.simulator.trace.ServiceShape;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Makes load of the history that a controller keeps. Arrivals and service times come from the {@link ReplayHistory}. Where
+ * that has none, as with nodes of an older version, they are estimated from the steps of the charts.
+ */
+public final class RememberedLoad {
+
+    /** In seconds: the charts never have a request this far from where the counts per second have it. */
+    private static final int NEARBY = 20;
+
+    /** A step of the charts in which a controller was running. */
+    private record Step(DeploymentHistory part, int index) {
+
+        long fromMillis() {
+            return part.startMillis() + (long) index * part.stepMillis();
+        }
+
+        double amount(Measure measure) {
+            return part.amount(index, measure);
+        }
+
+        double mean(Measure measure) {
+            return amount(measure) / amount(Measure.WATCHED);
+        }
+    }
+
+    private final DeploymentId deployment;
+    private final List<Step> steps;
+    private final ReplayHistory fine;
+    private final long startMillis;
+    private final long knownMillis;
+
+    /** @param history the answer to {@link io.swell.shared.protocol.HistoryCommand.GetHistory#forReplay} */
+    public RememberedLoad(DeploymentId deployment, HistoryAnswer history) {
+        this.deployment = deployment;
+        this.knownMillis = history.knownMillis();
+        this.steps = history.found().stream()
+                .flatMap(part -> IntStream.range(0, part.steps()).mapToObj(index -> new Step(part, index)))
+                .filter(step -> step.amount(Measure.WATCHED) > 0)
+                .toList();
+        this.startMillis = steps.isEmpty() ? knownMillis : steps.get(0).fromMillis();
+        float[] none = {};
+        this.fine = history.replays().stream()
+                .findFirst()
+                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, new int[0]));
+    }
+
+    /** Start of the load, in milliseconds since 1970. */
+    public long startMillis() {
+        return startMillis;
+    }
+
+    /** The load; drawing it fails if there is no request, or more than the limit. */
+    public PastLoad load(RequestLimit limit) {
+        List<RecordedSpan> spans = new ArrayList<>(RecordedSpan.withJumps(countedArrivals()));
+        spans.addAll(RecordedSpan.withJumps(estimatedArrivals()));
+        List<RecordedSpan> measured = measuredService();
+        spans.addAll(measured.isEmpty() ? estimatedService() : measured);
+        double[] weights = IntStream.range(0, fine.serviceWeights().length)
+                .mapToDouble(bucket -> fine.serviceWeights()[bucket])
+                .toArray();
+        RecordedLoad counts = new RecordedLoad(deployment, startMillis, spans, new ServiceShape(weights));
+        return new PastLoad(
+                seed -> counts.trace(Optional.empty(), limit, new SplittableRandom(seed)),
+                counts.requests(),
+                steps.stream()
+                        .map(step -> new PastLoad.Period(from(step), to(step), step.amount(Measure.WATCHED)))
+                        .toList(),
+                coldStart(),
+                Optional.of(ran()));
+    }
+
+    private List<RecordedSpan> countedArrivals() {
+        List<RecordedSpan> spans = new ArrayList<>();
+        for (int i = 0; i < fine.arrivals().length; i++) {
+            double from = seconds(fine.startMillis()) + i;
+            if (from >= 0 && fine.arrivals()[i] > 0) {
+                spans.add(new RecordedSpan(from, from + 1, fine.arrivals()[i], 0, 0));
+            }
+        }
+        return spans;
+    }
+
+    private List<RecordedSpan> estimatedArrivals() {
+        List<RecordedSpan> spans = new ArrayList<>();
+        double came = 0; // fractions of requests add up
+        for (Step step : steps) {
+            if (!isCounted(step)) {
+                long before = Math.round(came);
+                came += step.amount(Measure.ARRIVALS);
+                spans.add(new RecordedSpan(from(step), to(step), Math.round(came) - before, 0, 0));
+            }
+        }
+        return spans;
+    }
+
+    private boolean isCounted(Step step) {
+        int first = (int) (from(step) - seconds(fine.startMillis())) - NEARBY;
+        int end = (int) (to(step) - seconds(fine.startMillis())) + NEARBY;
+        return IntStream.range(Math.max(0, first), Math.min(fine.arrivals().length, end))
+                .anyMatch(second -> fine.arrivals()[second] > 0);
+    }
+
+    private List<RecordedSpan> measuredService() {
+        List<RecordedSpan> spans = new ArrayList<>();
+        double length = ReplayHistory.SERVICE_STEP_MILLIS / 1e3;
+        for (int i = 0; i < fine.ends().length; i++) {
+            double from = seconds(fine.startMillis()) + i * length;
+            if (fine.ends()[i] > 0) {
+                spans.add(new RecordedSpan(from, from + length, 0, fine.ends()[i], fine.serviceSeconds()[i]));
+            }
+        }
+        return spans;
+    }
+
+    /** Requests that reached a replica are the accepted ones less the growth of the queue. */
+    private List<RecordedSpan> estimatedService() {
+        List<RecordedSpan> spans = new ArrayList<>();
+        double queued = steps.isEmpty() ? 0 : steps.get(0).mean(Measure.QUEUED);
+        for (Step step : steps) {
+            double growth = step.mean(Measure.QUEUED) - queued;
+            queued += growth;
+            double ends = step.amount(Measure.ARRIVALS) - step.amount(Measure.REJECTIONS) - growth;
+            double busy = Math.max(0, step.amount(Measure.ONGOING) - step.amount(Measure.QUEUED));
+            spans.add(new RecordedSpan(from(step), to(step), 0, ends, busy));
+        }
+        return spans;
+    }
+
+    /** The median, since the first start in a process is much slower than the others. */
+    private Optional<Duration> coldStart() {
+        int[] millis = Arrays.stream(fine.coldStartsMillis()).sorted().toArray();
+        if (millis.length > 0) {
+            return Optional.of(Duration.ofMillis(millis[(millis.length - 1) / 2]));
+        }
+        double started = IntStream.range(1, steps.size())
+                .mapToDouble(i -> Math.max(
+                        0, steps.get(i).mean(Measure.RUNNING) - steps.get(i - 1).mean(Measure.RUNNING)))
+                .sum();
+        return started < 1
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.round(1_000 * total(Measure.STARTING) / started)));
+    }
+
+    private RealRun ran() {
+        return new RealRun(
+                steps.isEmpty() ? 0 : (int) Math.round(steps.get(0).mean(Measure.TARGET)),
+                total(Measure.RUNNING) + total(Measure.STARTING) + total(Measure.DRAINING),
+                Math.min(1, total(Measure.LATE) / Math.max(1, total(Measure.ARRIVALS))),
+                0);
+    }
+
+    private double total(Measure measure) {
+        return steps.stream().mapToDouble(step -> step.amount(measure)).sum();
+    }
+
+    private double from(Step step) {
+        return seconds(step.fromMillis());
+    }
+
+    private double to(Step step) {
+        return seconds(Math.min(knownMillis, step.fromMillis() + step.part().stepMillis()));
+    }
+
+    private double seconds(long millis) {
+        return (millis - startMillis) / 1e3;
+    }
+}

@@ -1,0 +1,115 @@
+package io.swell.simulator.replay;
+
+import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.SwellSettings;
+import io.swell.simulator.Conditions;
+import io.swell.simulator.Trace;
+import io.swell.simulator.swell.SwellPolicy;
+import io.swell.simulator.trace.RealRun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plays past load of one deployment with other configurations. What was not recorded is drawn at random several times, and
+ * every configuration gets the same draws. Only one draw is in memory at a time.
+ *
+ * @param process settings of the controller and of load reports
+ * @param isUnchanged whether the deployment is known to have had the present configuration all the time
+ */
+public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged) {
+
+    /** A longer wait counts as late if {@code slo.wait} is not set; about what a person notices. */
+    private static final Duration USUAL_WAIT = Duration.ofMillis(500);
+
+    /** A further draw lies within the range of 15 in seven of eight cases. */
+    private static final int MOST_DRAWS = 15;
+
+    private static final int FEWEST_DRAWS = 3;
+
+    /** Requests of all draws together; limits the time that large loads take, whose draws differ less. */
+    private static final long REQUEST_BUDGET = 2_000_000;
+
+    /** Multiples of the golden ratio spread the phase of load reports evenly over any number of draws. */
+    private static final double PHASE_STEP = 0.618;
+
+    /**
+     * Plays the present configuration and another.
+     *
+     * @param configuration the change as HOCON, for the answer
+     * @throws io.swell.shared.input.BadInput if no request came, or too many
+     */
+    public Comparison compare(DeploymentConfig proposed, String configuration) {
+        Duration lateAfter = present.autoscaling()
+                .sloWait()
+                .or(proposed.autoscaling()::sloWait)
+                .orElse(USUAL_WAIT);
+        List<Estimate> played = play(List.of(present, proposed), lateAfter, 0, draws());
+        return comparison(played.get(0), played.get(1), lateAfter, configuration);
+    }
+
+    Comparison comparison(Estimate configured, Estimate changed, Duration lateAfter, String configuration) {
+        @Nullable Double ranCost = load.ran().map(ran -> ran.cost(coldStart())).orElse(null);
+        @Nullable
+        Double ranLate = present.autoscaling()
+                .sloWait()
+                .flatMap(promise -> load.ran())
+                .map(RealRun::late)
+                .orElse(null);
+        long startSecond = load.draws().apply(0).startMillis() / 1_000;
+        return new Comparison(
+                load.seconds(),
+                lateAfter.toNanos() / 1e9,
+                ranCost,
+                ranLate,
+                configured,
+                changed,
+                load.periods().stream()
+                        .map(period -> startSecond + (long) period.from())
+                        .toList(),
+                configuration,
+                Trust.of(load, configured, ranCost, ranLate, isUnchanged));
+    }
+
+    Duration lateAfter() {
+        return present.autoscaling().sloWait().orElse(USUAL_WAIT);
+    }
+
+    /** Odd, so that there is a middle. */
+    int draws() {
+        return (int) Math.max(FEWEST_DRAWS, Math.min(MOST_DRAWS, REQUEST_BUDGET / Math.max(1, load.requests()))) | 1;
+    }
+
+    /** An estimate for each configuration, from a number of draws with successive seeds. */
+    List<Estimate> play(List<DeploymentConfig> configs, Duration lateAfter, int firstSeed, int draws) {
+        List<List<Estimate.Draw>> results = new ArrayList<>();
+        configs.forEach(config -> results.add(new ArrayList<>()));
+        for (int seed = firstSeed; seed < firstSeed + draws; seed++) {
+            Trace trace = load.draws().apply(seed).lasting(load.end());
+            for (int i = 0; i < configs.size(); i++) {
+                results.get(i).add(playOnce(configs.get(i), trace, lateAfter, seed * PHASE_STEP % 1));
+            }
+        }
+        return results.stream()
+                .map(each -> Estimate.of(each, load.periods().size()))
+                .toList();
+    }
+
+    private Estimate.Draw playOnce(DeploymentConfig config, Trace trace, Duration lateAfter, double phase) {
+        AutoscalingConfig autoscaling = config.autoscaling();
+        int slots = config.maxOngoingRequests();
+        int warm = load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(trace, slots));
+        Conditions conditions = new Conditions(
+                slots, coldStart(), lateAfter, autoscaling.minReplicas(), autoscaling.maxReplicas(), warm);
+        ReplicaMeans replicas = new ReplicaMeans(load.periods());
+        SwellPolicy policy =
+                new SwellPolicy(autoscaling.policy(), config, process.controller(), process.metricsPusher(), phase);
+        return new Estimate.Draw(policy.play(trace, conditions, replicas), replicas);
+    }
+
+    private Duration coldStart() {
+        return load.coldStart().orElse(Duration.ZERO);
+    }
+}
