@@ -131,8 +131,8 @@ public final class Apply {
             return;
         }
         Duration interval = request.reportInterval().get();
-        String body = Answers.write(Map.of("interval", DurationText.of(interval)));
-        IntervalView answer = Answers.read(node.send("PUT", "/report-interval" + query, body), IntervalView.class);
+        String body = NodeAnswers.write(Map.of("interval", DurationText.of(interval)));
+        IntervalView answer = NodeAnswers.read(node.send("PUT", "/report-interval" + query, body), IntervalView.class);
         if (!answer.before().equals(answer.interval())) {
             out.println((query.isEmpty() ? "applied: " : "") + "metrics-pusher.interval: " + answer.before() + " → "
                     + answer.interval());
@@ -154,7 +154,7 @@ public final class Apply {
                 Map<String, String> changes = ReplayText.changes(change);
                 String answer = changes.isEmpty()
                         ? ""
-                        : node.send("POST", "/page/what-if?name=" + proposed.id(), Answers.write(changes));
+                        : node.send("POST", "/page/what-if?name=" + proposed.id(), NodeAnswers.write(changes));
                 ReplayText.lines(answer).forEach(this::printIndented);
                 replayed++;
             }
@@ -227,11 +227,11 @@ public final class Apply {
             throws NotDone, JsonProcessingException {
         String answer = node.send(method, "/deployments/" + deployment + query, body);
         answers.println(answer.stripTrailing());
-        return Answers.read(answer, ChangeView.class);
+        return NodeAnswers.read(answer, ChangeView.class);
     }
 
     private List<DeploymentView> present() throws NotDone, JsonProcessingException {
-        return Answers.read(node.send("GET", "/deployments", ""), DeploymentsView.class)
+        return NodeAnswers.read(node.send("GET", "/deployments", ""), DeploymentsView.class)
                 .deployments();
     }
 

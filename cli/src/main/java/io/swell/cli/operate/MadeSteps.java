@@ -66,14 +66,17 @@ final class MadeSteps {
     }
 
     private void addIfMade(Step failed) throws NotDone, JsonProcessingException {
-        long version = Answers.read(node.send("GET", "/deployments", ""), DeploymentsView.class).deployments().stream()
-                .filter(each -> each.name().equals(failed.deployment()))
-                .mapToLong(ApplyText::version)
-                .findFirst()
-                .orElse(0);
+        long version =
+                NodeAnswers.read(node.send("GET", "/deployments", ""), DeploymentsView.class).deployments().stream()
+                        .filter(each -> each.name().equals(failed.deployment()))
+                        .mapToLong(ApplyText::version)
+                        .findFirst()
+                        .orElse(0);
         if (version == failed.judged().version() + 1 && !failed.body().isEmpty()) {
             String answer = node.send("PUT", path(failed) + "?dry-run=true", failed.body());
-            if (Answers.read(answer, ChangeView.class).differences().isEmpty()) { // otherwise somebody else changed it
+            if (NodeAnswers.read(answer, ChangeView.class)
+                    .differences()
+                    .isEmpty()) { // otherwise somebody else changed it
                 add(failed, version);
             }
         }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.OptionalInt;
 
 /** Reads a node's answers. Later versions may have additional fields. */
-final class Answers {
+final class NodeAnswers {
 
     private static final ObjectReader READER = new JsonMapper()
             .reader()
@@ -17,7 +17,7 @@ final class Answers {
 
     private static final JsonMapper WRITER = new JsonMapper();
 
-    private Answers() {}
+    private NodeAnswers() {}
 
     /** The age of the answer; empty if it is up to date. */
     static OptionalInt secondsOld(String json) throws JsonProcessingException {

@@ -56,7 +56,7 @@ public final class NodeConnection {
         try {
             List<String> text = request.text(answer, ZoneId.systemDefault());
             (json ? List.of(answer.stripTrailing()) : text).forEach(out::println);
-            Answers.secondsOld(answer)
+            NodeAnswers.secondsOld(answer)
                     .ifPresent(age -> err.println("swell: no controller answers; this status is " + age + " s old"));
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
@@ -67,11 +67,11 @@ public final class NodeConnection {
     public DeploymentsView deployments() throws NotDone {
         String answer = send("GET", "/deployments", "");
         try {
-            if (Answers.secondsOld(answer).isPresent()) {
+            if (NodeAnswers.secondsOld(answer).isPresent()) {
                 throw new NotDone(
                         "no controller answers: wait for a fail-over, or start a node with the role controller");
             }
-            return Answers.read(answer, DeploymentsView.class);
+            return NodeAnswers.read(answer, DeploymentsView.class);
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
         }
@@ -82,8 +82,8 @@ public final class NodeConnection {
         try {
             while (true) {
                 String answer = send("POST", "/page/advice?name=" + deployment, "{}");
-                if (!Answers.read(answer, JsonNode.class).path("searching").asBoolean()) {
-                    return Answers.read(answer, Advice.class);
+                if (!NodeAnswers.read(answer, JsonNode.class).path("searching").asBoolean()) {
+                    return NodeAnswers.read(answer, Advice.class);
                 }
             }
         } catch (JsonProcessingException e) {
@@ -158,7 +158,7 @@ public final class NodeConnection {
 
     private static String reason(HttpResponse<String> response) {
         try {
-            return Answers.read(response.body(), ErrorView.class).error();
+            return NodeAnswers.read(response.body(), ErrorView.class).error();
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return "status " + response.statusCode() + "; this is not a Swell endpoint";
         }

@@ -38,7 +38,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return StatusText.of(Answers.read(json, DeploymentsView.class), zone);
+            return StatusText.of(NodeAnswers.read(json, DeploymentsView.class), zone);
         }
     }
 
@@ -51,7 +51,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return StatusText.ofOne(Answers.read(json, DeploymentView.class), zone);
+            return StatusText.ofOne(NodeAnswers.read(json, DeploymentView.class), zone);
         }
     }
 
@@ -64,7 +64,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return ExplainText.of(Answers.read(json, DeploymentView.class), zone);
+            return ExplainText.of(NodeAnswers.read(json, DeploymentView.class), zone);
         }
     }
 
@@ -88,7 +88,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = Answers.read(json, OrderView.class).target();
+            int target = NodeAnswers.read(json, OrderView.class).target();
             String cut =
                     target == replicas ? "," : " instead of " + replicas + ", for its budget has no room for more;";
             return List.of(deployment + ": target is " + target + cut + " by hand" + until(time));
@@ -114,7 +114,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = Answers.read(json, OrderView.class).target();
+            int target = NodeAnswers.read(json, OrderView.class).target();
             return List.of(deployment + ": target stays " + target + ", paused" + until(time));
         }
     }
@@ -137,7 +137,7 @@ public sealed interface OperatorRequest {
 
         @Override
         public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = Answers.read(json, OrderView.class).target();
+            int target = NodeAnswers.read(json, OrderView.class).target();
             return List.of(deployment + ": target is " + target + ", and its policy decides again");
         }
     }

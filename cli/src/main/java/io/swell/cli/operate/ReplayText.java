@@ -58,7 +58,7 @@ public final class ReplayText {
     static List<String> lines(String answer) throws JsonProcessingException {
         return answer.isEmpty()
                 ? List.of("no changed key affects the number of replicas; nothing to replay")
-                : lines(Answers.read(answer, Comparison.class));
+                : lines(NodeAnswers.read(answer, Comparison.class));
     }
 
     static List<String> lines(Comparison played) {

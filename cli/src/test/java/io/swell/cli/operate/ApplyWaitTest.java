@@ -85,7 +85,7 @@ class ApplyWaitTest {
         boolean isDryRun = "dry-run=true".equals(request.getRequestURI().getQuery());
         String answer = request.getRequestMethod().equals("GET")
                 ? states.remove()
-                : Answers.write(new ChangeView(
+                : NodeAnswers.write(new ChangeView(
                         "echo", ChangeView.CHANGED, isDryRun ? 1 : 2, List.of(), false, List.of(), "", null));
         byte[] body = (answer.isEmpty() ? "{\"error\":\"no controller answered within 5s\"}" : answer)
                 .getBytes(StandardCharsets.UTF_8);
@@ -105,7 +105,7 @@ class ApplyWaitTest {
                 .with("applied", new Applied(version, "2026-12-01T12:00:00Z", "none", ""))
                 .build();
         try {
-            return Answers.write(new DeploymentsView(List.of(healthy), List.of()));
+            return NodeAnswers.write(new DeploymentsView(List.of(healthy), List.of()));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** A handle in one actor system, a replica in another, Artery between them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class RemoteReplicaTest {
+final class RemoteCallerTest {
 
     /** Both systems can serialize it. */
     record Letter(String text, int pages) {}
@@ -70,7 +70,7 @@ final class RemoteReplicaTest {
                 """);
         for (String type : bound) {
             config = config.withFallback(ConfigFactory.parseString("akka.actor.serialization-bindings { \""
-                    + RemoteReplicaTest.class.getName() + "$" + type + "\" = jackson-cbor }"));
+                    + RemoteCallerTest.class.getName() + "$" + type + "\" = jackson-cbor }"));
         }
         return config.withFallback(TestSystems.USER_CODE).withFallback(ConfigFactory.load());
     }
