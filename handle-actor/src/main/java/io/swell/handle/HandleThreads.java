@@ -9,30 +9,37 @@ import akka.dispatch.Dispatchers;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The dispatcher of handles. It runs them on the threads of the default dispatcher, and then, outside of the actor, lets the same
- * thread complete the future of the last call that was answered. That saves waking another thread, the dearest step of a single
- * call, and code that a caller has chained to the future still cannot block the handle.
+ * thread complete the futures of the calls that were answered. That saves waking another thread for each call, its most
+ * expensive step. Code that a caller has chained to its future still blocks neither the handle nor other callers.
  */
 public final class HandleThreads {
 
     private static final String ID = "swell-handle-dispatcher";
     private static final ThreadLocal<@Nullable Turn> CURRENT = new ThreadLocal<>();
 
+    /** Each turn wakes a thread, so a busy handle takes long ones; answers wait for the end of the turn, so it has a deadline. */
+    private static final Map<String, Object> SETTINGS =
+            Map.of("id", ID, "throughput", 100, "throughput-deadline-time", "1ms");
+
     private HandleThreads() {}
 
     /** Adds the dispatcher to the system, and returns the props of a handle that uses it. */
     public static Props register(ActorSystem<?> system) {
         Dispatchers dispatchers = Adapter.toClassic(system).dispatchers();
-        Config config = dispatchers.defaultDispatcherConfig().withValue("id", ConfigValueFactory.fromAnyRef(ID));
+        Config config = ConfigFactory.parseMap(SETTINGS).withFallback(dispatchers.defaultDispatcherConfig());
         ExecutorServiceConfigurator executor = new ExecutorServiceConfigurator(config, dispatchers.prerequisites()) {
             @Override
             public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory unused) {
@@ -48,26 +55,26 @@ public final class HandleThreads {
         return DispatcherSelector.fromConfig(ID);
     }
 
-    /** Runs a caller's code on one of these threads: on this one after the handle's turn, if it is the last such code. */
+    /** Runs a caller's code after the turn of the handle that this thread runs, or else on one of these threads. */
     static void runAfterTurn(Runnable code, Executor threads) {
         Turn turn = CURRENT.get();
         if (turn == null) {
             threads.execute(code);
-            return;
+        } else {
+            turn.callers.add(code);
         }
-        if (turn.last != null) {
-            threads.execute(turn.last);
-        }
-        turn.last = code;
     }
 
-    /** A handle processes some of its messages. */
+    /** A handle processes some of its messages, and then its callers continue. */
     private static final class Turn implements Runnable {
         private final Runnable mailbox;
-        private @Nullable Runnable last;
+        private final Executor threads;
+        private final List<Runnable> callers = new ArrayList<>();
+        private final AtomicInteger taken = new AtomicInteger();
 
-        Turn(Runnable mailbox) {
+        Turn(Runnable mailbox, Executor threads) {
             this.mailbox = mailbox;
+            this.threads = threads;
         }
 
         @Override
@@ -77,9 +84,18 @@ public final class HandleThreads {
                 mailbox.run();
             } finally {
                 CURRENT.set(null);
-                if (last != null) {
-                    last.run();
-                }
+                runCallers();
+            }
+        }
+
+        /** Asks one more thread to help, in case a caller blocks this one. Usually it finds nothing left to do. */
+        private void runCallers() {
+            int next = taken.getAndIncrement();
+            if (next + 1 < callers.size()) {
+                threads.execute(this::runCallers);
+            }
+            for (; next < callers.size(); next = taken.getAndIncrement()) {
+                callers.get(next).run();
             }
         }
     }
@@ -94,7 +110,7 @@ public final class HandleThreads {
 
         @Override
         public void execute(Runnable mailbox) {
-            threads.execute(new Turn(mailbox));
+            threads.execute(new Turn(mailbox, threads));
         }
 
         @Override

@@ -30,14 +30,14 @@ class HandleThreadsTest {
                     return Behaviors.same();
                 }),
                 HandleThreads.register(kit.system()));
-        CountDownLatch blocking = new CountDownLatch(2);
+        CountDownLatch blocking = new CountDownLatch(3);
         CompletableFuture<String> released = new CompletableFuture<>();
         Runnable blocks = () -> {
             blocking.countDown();
             released.join();
         };
 
-        handle.tell(List.of(blocks, blocks));
+        handle.tell(List.of(blocks, blocks, blocks));
         assertThat(blocking.await(30, TimeUnit.SECONDS)).isTrue();
         handle.tell(List.of(() -> released.complete(Thread.currentThread().getName())));
 
