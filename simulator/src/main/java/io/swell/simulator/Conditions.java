@@ -11,9 +11,16 @@ import java.time.Duration;
  * @param minReplicas fewest replicas a target may ask for
  * @param maxReplicas most replicas a target may ask for
  * @param warmReplicas replicas that run at the start
+ * @param measuredStarts replace {@code coldStart} if there are any
  */
 public record Conditions(
-        int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
+        int slots,
+        Duration coldStart,
+        Duration slo,
+        int minReplicas,
+        int maxReplicas,
+        int warmReplicas,
+        MeasuredStarts measuredStarts) {
 
     private static final double WARM_FROM = 60;
     private static final double WARM_TO = 300;
@@ -25,6 +32,11 @@ public record Conditions(
         require(minReplicas >= 0, "min replicas must be at least 0", minReplicas);
         require(maxReplicas >= Math.max(1, minReplicas), "max replicas must be at least 1 and min", maxReplicas);
         require(warmReplicas >= 0, "warm replicas must be at least 0", warmReplicas);
+    }
+
+    /** Every start takes the same time. */
+    public Conditions(int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
+        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, MeasuredStarts.NONE);
     }
 
     private static void require(boolean holds, String rule, Object value) {
@@ -56,11 +68,11 @@ public record Conditions(
     }
 
     public Conditions withWarmReplicas(int replicas) {
-        return new Conditions(slots, coldStart, slo, minReplicas, maxReplicas, replicas);
+        return new Conditions(slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts);
     }
 
     public Conditions withBounds(int fewest, int most) {
-        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas);
+        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -12,6 +12,7 @@ public final class SimulatedPool {
     private final Trace trace;
     private final int slots;
     private final double coldStart;
+    private final MeasuredStarts measuredStarts;
     private final ReplicaSlots running = new ReplicaSlots();
     private final StartingReplicas starting = new StartingReplicas();
     private final DepartureHeap departures = new DepartureHeap();
@@ -35,6 +36,7 @@ public final class SimulatedPool {
         this.trace = trace;
         this.slots = conditions.slots();
         this.coldStart = conditions.coldStartSeconds();
+        this.measuredStarts = conditions.measuredStarts();
         this.witness = witness;
         this.waits = new double[trace.size()];
         this.target = conditions.warmReplicas();
@@ -164,8 +166,8 @@ public final class SimulatedPool {
             return;
         }
         ledger.scaled(now, target, wanted);
-        for (int i = target; i < wanted; i++) {
-            starting.add(nextReplica++, now + coldStart);
+        if (wanted > target) {
+            order(wanted - target);
         }
         int surplus = target - wanted;
         for (; surplus > 0 && starting.size() > 0; surplus--) {
@@ -176,6 +178,13 @@ public final class SimulatedPool {
             takeAway(surplus);
         }
         noteProvisioned();
+    }
+
+    private void order(int count) {
+        double[] seconds = measuredStarts.around(now, coldStart);
+        for (int i = 0; i < count; i++) {
+            starting.add(nextReplica++, now + seconds[(int) ((i + 0.5) / count * seconds.length)]);
+        }
     }
 
     private void takeAway(int count) {

@@ -1,9 +1,6 @@
 package io.swell.simulator;
 
-/**
- * Replicas that start. All take the same time, so they become ready in the order in which they were ordered; the newest
- * are cancelled first.
- */
+/** Replicas that start. They become ready in the order in which they were ordered; the newest are cancelled first. */
 final class StartingReplicas {
 
     private double[] readyAt = new double[16];
@@ -20,13 +17,13 @@ final class StartingReplicas {
         return size == 0 ? Double.POSITIVE_INFINITY : readyAt[head];
     }
 
-    /** Adds one, which must not be ready before the others. */
+    /** Adds one, which is ready no earlier than the others. */
     void add(int replica, double ready) {
         if (size == replicas.length) {
             grow();
         }
         int slot = (head + size++) & (replicas.length - 1);
-        readyAt[slot] = ready;
+        readyAt[slot] = size == 1 ? ready : Math.max(ready, readyAt[(slot - 1) & (replicas.length - 1)]);
         replicas[slot] = replica;
     }
 

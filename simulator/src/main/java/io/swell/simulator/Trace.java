@@ -44,6 +44,15 @@ public final class Trace {
         return new Trace(arrivals, services, startMillis, seconds);
     }
 
+    /** The same requests at the same times of day, in a trace that begins this many seconds earlier. */
+    public Trace after(double idleSeconds) {
+        NumberColumn later = new NumberColumn();
+        for (int i = 0; i < size(); i++) {
+            later.add(arrival(i) + idleSeconds);
+        }
+        return new Trace(later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds);
+    }
+
     /** Until when a run goes on at least, in seconds, since idle replicas cost too; 0 if it ends with the last request. */
     public double horizon() {
         return horizon;

@@ -4,6 +4,7 @@ import io.swell.cli.table.TraceFiles;
 import io.swell.cli.table.TraceOptions;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.Trace;
 import io.swell.simulator.replay.PastLoad;
 import io.swell.simulator.replay.Replayer;
@@ -54,6 +55,7 @@ public record Replay(
                 trace.size(),
                 List.of(new PastLoad.Period(0, end, end)),
                 Optional.of(coldStart),
+                MeasuredStarts.NONE,
                 first.ran());
         return new Replayer(load, present, process, false);
     }

@@ -5,10 +5,12 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -22,7 +24,7 @@ final class Attention {
 
     private record Due(long atMicros, DeploymentId deployment) {}
 
-    private final Map<DeploymentId, Duration> coldStarts = new HashMap<>();
+    private final Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
     private final Queue<DeploymentId> order = new ArrayDeque<>();
     private final Set<DeploymentId> touched = new HashSet<>();
     private final Set<DeploymentId> unplaced = new LinkedHashSet<>();
@@ -119,11 +121,11 @@ final class Attention {
     }
 
     void started(DeploymentId deployment, Duration coldStart) {
-        coldStarts.put(deployment, coldStart);
+        coldStarts.computeIfAbsent(deployment, first -> new ArrayList<>()).add(coldStart);
     }
 
-    Map<DeploymentId, Duration> takeColdStarts() {
-        Map<DeploymentId, Duration> taken = Map.copyOf(coldStarts);
+    Map<DeploymentId, List<Duration>> takeColdStarts() {
+        Map<DeploymentId, List<Duration>> taken = Map.copyOf(coldStarts);
         coldStarts.clear();
         return taken;
     }

@@ -255,8 +255,8 @@ public final class ReplicaFleet {
         }
     }
 
-    /** By deployment with replicas that began to run since the last call, the time from the order of the latest until then. */
-    public Map<DeploymentId, Duration> takeColdStarts() {
+    /** By deployment with replicas that began to run since the last call, the time from the order of each until then. */
+    public Map<DeploymentId, List<Duration>> takeColdStarts() {
         return attention.takeColdStarts();
     }
 

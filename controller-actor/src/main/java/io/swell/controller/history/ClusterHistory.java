@@ -52,7 +52,8 @@ public final class ClusterHistory {
             find(each.deployment())
                     .ifPresent(track -> track.replay().arrived(each.fromMillis(), each.toMillis(), each.requests()));
         }
-        sample.coldStarts().forEach((deployment, time) -> find(deployment).ifPresent(track -> track.started(time)));
+        sample.coldStarts().forEach((deployment, times) -> find(deployment)
+                .ifPresent(track -> track.started(sample.toMillis(), times)));
         knownMillis = sample.toMillis();
     }
 

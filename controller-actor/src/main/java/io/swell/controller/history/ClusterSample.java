@@ -13,14 +13,14 @@ import java.util.Map;
  * @param toMillis end
  * @param changed deployments that changed; the others kept their levels and received no request
  * @param arrivals the requests again, in shorter periods, for a replay
- * @param coldStarts by deployment with new replicas, how long the latest took to start
+ * @param coldStarts by deployment with new replicas, how long each took to start
  */
 public record ClusterSample(
         long fromMillis,
         long toMillis,
         List<DeploymentSample> changed,
         List<Arrivals> arrivals,
-        Map<DeploymentId, Duration> coldStarts) {
+        Map<DeploymentId, List<Duration>> coldStarts) {
 
     /** Requests that arrived in one of the {@link ArrivalPeriods}. */
     public record Arrivals(DeploymentId deployment, long fromMillis, long toMillis, long requests) {}

@@ -23,12 +23,10 @@ final class DeploymentTrack {
     private final DeploymentId deployment;
     private final HistoryRing fine = new HistoryRing(FINE_MILLIS, FINE_STEPS);
     private final HistoryRing coarse = new HistoryRing(COARSE_MILLIS, COARSE_STEPS);
+    private final StartSample starts = new StartSample();
 
     /** Null before the first request. */
     private @Nullable ReplayTrack replay;
-
-    /** The latest cold start before the first request; negative for none. */
-    private int coldStartMillis = -1;
 
     /** Null before the controller of this process has sent a sample. */
     private @Nullable Levels levels;
@@ -93,10 +91,7 @@ final class DeploymentTrack {
     /** The values for a replay, which take their memory from now on. */
     ReplayTrack replay() {
         if (replay == null) {
-            replay = new ReplayTrack();
-            if (coldStartMillis >= 0) {
-                replay.started(coldStartMillis);
-            }
+            replay = new ReplayTrack(starts);
         }
         return replay;
     }
@@ -105,13 +100,8 @@ final class DeploymentTrack {
         return replay != null;
     }
 
-    void started(Duration coldStart) {
-        int millis = (int) Math.min(Integer.MAX_VALUE, coldStart.toMillis());
-        if (replay == null) {
-            coldStartMillis = millis;
-        } else {
-            replay.started(millis);
-        }
+    void started(long atMillis, List<Duration> coldStarts) {
+        coldStarts.forEach(time -> starts.add(atMillis / 1_000, time.toMillis()));
     }
 
     boolean hasChanged() {

@@ -15,6 +15,9 @@ final class HistoryPage {
     private static final int BYTES_PER_AMOUNT = 5;
     private static final int BYTES_PER_DEPLOYMENT = 130;
 
+    /** A start with the names of its fields is as long as this many numbers. */
+    private static final int NUMBERS_PER_START = 6;
+
     private final List<DeploymentHistory> found = new ArrayList<>();
     private final List<ReplayHistory> replays = new ArrayList<>();
     private int bytes;
@@ -50,7 +53,7 @@ final class HistoryPage {
         int numbers = replay.arrivals().length
                 + 2 * replay.ends().length
                 + replay.serviceWeights().length
-                + replay.coldStartsMillis().length;
+                + NUMBERS_PER_START * replay.starts().size();
         return 2 * BYTES_PER_DEPLOYMENT + BYTES_PER_AMOUNT * numbers;
     }
 }

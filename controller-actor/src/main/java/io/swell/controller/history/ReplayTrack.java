@@ -16,10 +16,9 @@ import java.util.stream.LongStream;
 final class ReplayTrack {
 
     private static final int STEPS = ArrivalRing.SECONDS * 1_000 / SERVICE_STEP_MILLIS;
-    private static final int COLD_STARTS = 15;
 
     static final int MOST_BYTES =
-            ArrivalRing.SECONDS + (2 * STEPS + WaitHistogram.BUCKETS) * Float.BYTES + COLD_STARTS * Integer.BYTES;
+            ArrivalRing.SECONDS + (2 * STEPS + WaitHistogram.BUCKETS) * Float.BYTES + StartSample.MOST * Long.BYTES;
 
     /** A service time loses half of its weight in the histogram within half an hour. */
     private static final double HALF_LIFE_STEPS = STEPS / 2.0;
@@ -27,11 +26,15 @@ final class ReplayTrack {
     private final ArrivalRing arrivals = new ArrivalRing();
     private final float[] ends = new float[STEPS];
     private final float[] serviceSeconds = new float[STEPS];
+    private final StartSample starts;
     private float[] weights = {};
-    private int[] coldStartsMillis = {};
 
     /** The newest step that was written, counted from 1970. */
     private long newest = -1;
+
+    ReplayTrack(StartSample starts) {
+        this.starts = starts;
+    }
 
     void arrived(long fromMillis, long toMillis, long requests) {
         arrivals.add(fromMillis, toMillis, requests);
@@ -56,12 +59,6 @@ final class ReplayTrack {
         }
     }
 
-    void started(int coldStartMillis) {
-        int known = coldStartsMillis.length;
-        coldStartsMillis = Arrays.copyOfRange(coldStartsMillis, known < COLD_STARTS ? 0 : 1, known + 1);
-        coldStartsMillis[coldStartsMillis.length - 1] = coldStartMillis;
-    }
-
     /** Takes the values of another process, except where it has none. */
     void take(ReplayHistory copy) {
         for (int i = 0; i < copy.arrivals().length; i++) {
@@ -77,7 +74,7 @@ final class ReplayTrack {
             }
         }
         weights = copy.serviceWeights().clone();
-        coldStartsMillis = copy.coldStartsMillis();
+        starts.take(copy.starts());
     }
 
     /** The values between two multiples of {@link ReplayHistory#SERVICE_STEP_MILLIS}. */
@@ -92,7 +89,7 @@ final class ReplayTrack {
                 part(ends, fromMillis, toMillis),
                 part(serviceSeconds, fromMillis, toMillis),
                 weights.clone(),
-                coldStartsMillis);
+                starts.since(fromMillis / 1_000));
     }
 
     private float[] part(float[] ring, long fromMillis, long toMillis) {

@@ -20,7 +20,8 @@ class ReplayTrackTest {
     private static final long HOUR = 3_600_000;
     private static final long START = 1_000 * HOUR;
 
-    private final ReplayTrack track = new ReplayTrack();
+    private final StartSample starts = new StartSample();
+    private final ReplayTrack track = new ReplayTrack(starts);
 
     private ReplayHistory hourFrom(long millis) {
         return track.between(ECHO, millis, millis + HOUR);
@@ -49,21 +50,24 @@ class ReplayTrackTest {
     }
 
     @Test
-    void keepsTheLatestColdStarts() {
-        IntStream.rangeClosed(1, 40).forEach(track::started);
+    void manyStartsAtOnceDoNotDisplaceEarlierOnes() {
+        starts.add(START / 1_000, 7);
+        starts.add(START / 1_000 + 60, 8);
+        IntStream.rangeClosed(101, 400).forEach(millis -> starts.add(START / 1_000 + 120, millis));
 
-        assertThat(hourFrom(START).coldStartsMillis())
-                .hasSize(15)
-                .startsWith(26)
-                .endsWith(40);
+        assertThat(hourFrom(START).starts())
+                .extracting(ReplayHistory.Start::millis)
+                .hasSize(StartSample.MOST)
+                .startsWith(7, 8, 101)
+                .endsWith(400);
     }
 
     @Test
     void aCopyThatIsTakenTwiceHasTheSameValues() {
         track.arrived(START, START + 2_000, 900);
         track.served(START + 15_000, START + 35_000, new ServiceTimes(ECHO, 2, new int[] {0, 8}));
-        track.started(3_000);
-        ReplayTrack copy = new ReplayTrack();
+        starts.add(START / 1_000, 3_000);
+        ReplayTrack copy = new ReplayTrack(new StartSample());
 
         copy.take(hourFrom(START));
         copy.take(hourFrom(START));

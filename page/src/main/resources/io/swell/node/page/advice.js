@@ -8,7 +8,7 @@ import { ask } from "./live.js";
 /** @typedef {{ replicaSeconds: number, late: number }} Point */
 
 /** The chart and the edges of its plot, in pixels. */
-const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [300, 170, 48, 286, 22, 148];
+const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [360, 190, 48, 346, 22, 162];
 
 /**
  * @param {string} name of the deployment
@@ -81,10 +81,10 @@ function list({ present: { configured }, suggestions }, chosen) {
 function curve({ present: { configured }, suggestions, tried }) {
   const marked = [configured, ...suggestions.map((each) => each.estimate)];
   // Far worse settings would squeeze the interesting ones into a corner.
-  const near = tried.filter((each) => each.replicaSeconds <= 2 * configured.replicaSeconds && each.late <= 2 * configured.late + 0.02);
+  const near = tried.filter((each) => each.replicaSeconds <= 1.25 * configured.replicaSeconds && each.late <= 2 * configured.late + 0.02);
   const all = [...near, ...marked].sort((a, b) => a.replicaSeconds - b.replicaSeconds || a.late - b.late);
-  const least = 0.95 * all[0].replicaSeconds;
-  const most = Math.max(1, 1.05 * all[all.length - 1].replicaSeconds);
+  const least = 0.98 * all[0].replicaSeconds;
+  const most = Math.max(1, 1.02 * all[all.length - 1].replicaSeconds);
   const latest = Math.max(0.01, ...all.map((each) => each.late));
   const x = (/** @type {Point} */ point) => LEFT + ((RIGHT - LEFT) * (point.replicaSeconds - least)) / (most - least);
   const y = (/** @type {Point} */ point) => BOTTOM - ((BOTTOM - TOP) * point.late) / latest;
@@ -105,8 +105,8 @@ function curve({ present: { configured }, suggestions, tried }) {
       svg(
         "g",
         { class: i === 0 ? "today" : "suggested" },
-        svg("circle", { cx: x(each), cy: y(each), r: 4.5 }),
-        label(x(each), y(each) - 9, "middle", i === 0 ? "today" : String(i)),
+        svg("circle", { cx: x(each), cy: y(each), r: i === 0 ? 4.5 : 7 }),
+        i === 0 ? label(x(each), y(each) - 9, "middle", "today") : label(x(each), y(each) + 4, "middle", String(i)),
       ),
     ),
   );

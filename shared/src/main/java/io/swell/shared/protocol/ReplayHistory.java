@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import io.swell.shared.id.DeploymentId;
+import java.util.List;
 
 /**
  * What a replay needs of a deployment beside its {@link DeploymentHistory}.
@@ -10,7 +11,7 @@ import io.swell.shared.id.DeploymentId;
  * @param ends requests that ended at a replica, in steps of {@link #SERVICE_STEP_MILLIS}
  * @param serviceSeconds sum of their service times, in the same steps
  * @param serviceWeights histogram of service times, with the buckets of {@link io.swell.shared.load.WaitHistogram}
- * @param coldStartsMillis of the latest replicas, from the order until they ran
+ * @param starts of replicas, oldest first; a sample if there were many
  */
 public record ReplayHistory(
         DeploymentId deployment,
@@ -19,7 +20,15 @@ public record ReplayHistory(
         float[] ends,
         float[] serviceSeconds,
         float[] serviceWeights,
-        int[] coldStartsMillis) {
+        List<Start> starts) {
 
     public static final int SERVICE_STEP_MILLIS = 20_000;
+
+    /**
+     * The start of a replica.
+     *
+     * @param second when it began to run, since 1970
+     * @param millis from its order until then
+     */
+    public record Start(long second, int millis) {}
 }

@@ -201,7 +201,7 @@ final class WireSamples {
                 new float[] {3},
                 new float[] {0.5f},
                 new float[] {0, 3},
-                new int[] {2_900});
+                List.of(new ReplayHistory.Start(1_900_000_000, 2_900)));
     }
 
     private static DeploymentHistory history() {

@@ -65,8 +65,15 @@ public final class Advisor {
             return other.late() - late() >= Math.max(FEWER_LATE_POINTS, FEWER_LATE * other.late());
         }
 
+        double highestCost() {
+            return Objects.requireNonNull(estimate.replicaSecondsRange()).high();
+        }
+
+        /** A setting that is cheap in most draws and much dearer in some is no gain. */
         boolean beats(Played other) {
-            return isNoWorseThan(other) && (cost() <= other.cost() * (1 - CHEAPER) || hasFewerLateThan(other));
+            return isNoWorseThan(other)
+                    && highestCost() <= other.highestCost() * (1 + CHEAPER)
+                    && (cost() <= other.cost() * (1 - CHEAPER) || hasFewerLateThan(other));
         }
     }
 

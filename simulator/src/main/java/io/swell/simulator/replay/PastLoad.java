@@ -1,5 +1,6 @@
 package io.swell.simulator.replay;
 
+import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.RealRun;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.function.IntFunction;
  * @param requests in each draw
  * @param periods in which replicas count, in order
  * @param coldStart of a replica; empty if none was seen starting
+ * @param starts replace {@code coldStart} if there are any
  * @param ran empty for load that Swell did not record
  */
 public record PastLoad(
@@ -21,6 +23,7 @@ public record PastLoad(
         long requests,
         List<Period> periods,
         Optional<Duration> coldStart,
+        MeasuredStarts starts,
         Optional<RealRun> ran) {
 
     /**

@@ -5,6 +5,7 @@ import io.swell.shared.protocol.DeploymentHistory;
 import io.swell.shared.protocol.DeploymentHistory.Measure;
 import io.swell.shared.protocol.HistoryAnswer;
 import io.swell.shared.protocol.ReplayHistory;
+import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.trace.RealRun;
 import io.swell.simulator.trace.RecordedLoad;
 import io.swell.simulator.trace.RecordedSpan;
@@ -12,7 +13,6 @@ import io.swell.simulator.trace.RequestLimit;
 import io.swell.simulator.trace.ServiceShape;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -61,7 +61,7 @@ public final class RememberedLoad {
         float[] none = {};
         this.fine = history.replays().stream()
                 .findFirst()
-                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, new int[0]));
+                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, List.of()));
     }
 
     /** Start of the load, in milliseconds since 1970. */
@@ -86,6 +86,10 @@ public final class RememberedLoad {
                         .map(step -> new PastLoad.Period(from(step), to(step), step.amount(Measure.WATCHED)))
                         .toList(),
                 coldStart(),
+                new MeasuredStarts(fine.starts().stream()
+                        .map(start -> new MeasuredStarts.Measured(
+                                seconds(start.second() * 1_000 - start.millis()), start.millis() / 1e3))
+                        .toList()),
                 Optional.of(ran()));
     }
 
@@ -146,11 +150,10 @@ public final class RememberedLoad {
         return spans;
     }
 
-    /** The median, since the first start in a process is much slower than the others. */
+    /** Without measured starts: replica-seconds spent on starting, divided by the replicas that were added. */
     private Optional<Duration> coldStart() {
-        int[] millis = Arrays.stream(fine.coldStartsMillis()).sorted().toArray();
-        if (millis.length > 0) {
-            return Optional.of(Duration.ofMillis(millis[(millis.length - 1) / 2]));
+        if (!fine.starts().isEmpty()) {
+            return Optional.of(Duration.ofMillis(fine.starts().get(0).millis()));
         }
         double started = IntStream.range(1, steps.size())
                 .mapToDouble(i -> Math.max(

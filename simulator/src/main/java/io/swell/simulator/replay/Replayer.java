@@ -102,11 +102,22 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
         int slots = config.maxOngoingRequests();
         int warm = load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(trace, slots));
         Conditions conditions = new Conditions(
-                slots, coldStart(), lateAfter, autoscaling.minReplicas(), autoscaling.maxReplicas(), warm);
-        ReplicaMeans replicas = new ReplicaMeans(load.periods());
+                slots,
+                coldStart(),
+                lateAfter,
+                autoscaling.minReplicas(),
+                autoscaling.maxReplicas(),
+                warm,
+                load.starts());
+        // This policy's result depends on where its sync periods begin. Idle time in front moves them, and removes no
+        // replica at the minimum.
+        boolean isPeriodic = autoscaling.policy().equals("target-tracking") && warm <= autoscaling.minReplicas();
+        double lead =
+                isPeriodic ? phase * (autoscaling.targetTracking().syncPeriod().toMillis() / 1e3) : 0;
+        ReplicaMeans replicas = new ReplicaMeans(load.periods(), lead);
         SwellPolicy policy =
                 new SwellPolicy(autoscaling.policy(), config, process.controller(), process.metricsPusher(), phase);
-        return new Estimate.Draw(policy.play(trace, conditions, replicas), replicas);
+        return new Estimate.Draw(policy.play(lead > 0 ? trace.after(lead) : trace, conditions, replicas), replicas);
     }
 
     private Duration coldStart() {

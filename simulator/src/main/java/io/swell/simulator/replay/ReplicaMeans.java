@@ -9,17 +9,21 @@ final class ReplicaMeans implements Witness {
 
     private final List<PastLoad.Period> periods;
     private final double[] means;
+    private final double lead;
     private int current;
     private double since;
     private int replicas;
 
-    ReplicaMeans(List<PastLoad.Period> periods) {
+    /** @param lead seconds of the run before time 0 of the periods */
+    ReplicaMeans(List<PastLoad.Period> periods, double lead) {
+        this.lead = lead;
         this.periods = periods;
         this.means = new double[periods.size()];
     }
 
     @Override
-    public void provisioned(double now, int count) {
+    public void provisioned(double runSeconds, int count) {
+        double now = runSeconds - lead;
         for (; current < means.length; current++) {
             PastLoad.Period period = periods.get(current);
             double overlap = Math.min(now, period.to()) - Math.max(since, period.from());

@@ -16,6 +16,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.protocol.HistoryAnswer;
 import io.swell.shared.protocol.HistoryCommand;
+import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.RealRun;
 import io.swell.simulator.trace.RecordedSpan;
@@ -68,7 +69,12 @@ class ReplayerTest {
                 .mapToObj(i -> new PastLoad.Period(i, i + 1, 1))
                 .toList();
         PastLoad exact = new PastLoad(
-                seed -> BURSTS, BURSTS.size(), seconds, Optional.of(COLD_START), Optional.of(new RealRun(1, 0, 0, 0)));
+                seed -> BURSTS,
+                BURSTS.size(),
+                seconds,
+                Optional.of(COLD_START),
+                MeasuredStarts.NONE,
+                Optional.of(new RealRun(1, 0, 0, 0)));
         return new Replayer(exact, config, SETTINGS, true)
                 .play(List.of(config), Duration.ofMillis(500), 0, 5)
                 .get(0);
@@ -98,7 +104,7 @@ class ReplayerTest {
                     from + 1_000,
                     List.of(sample),
                     List.of(new ClusterSample.Arrivals(ECHO, from, from + 1_000, next - first)),
-                    Map.of(ECHO, COLD_START)));
+                    Map.of(ECHO, List.of(second < SECONDS + 120 ? COLD_START : Duration.ofMinutes(1)))));
             history.add(new HistoryCommand.Served(1_000, served.take()));
         }
         return new HistoryAnswer(
@@ -137,7 +143,7 @@ class ReplayerTest {
     }
 
     @Test
-    void tenIdleMinutesAddTheirCostAndChangeNothingElse() {
+    void tenIdleMinutesWithSlowerStartsAddTheirCostAndChangeNothingElse() {
         Estimate atOnce = after(SECONDS).compare(QUICKER, "").configured();
         Estimate later = after(SECONDS + 600).compare(QUICKER, "").configured();
 
