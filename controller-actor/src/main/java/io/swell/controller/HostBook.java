@@ -3,7 +3,7 @@ package io.swell.controller;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import io.swell.controller.fleet.HostChanges;
-import io.swell.controller.fleet.ObservedReplica;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
@@ -93,7 +93,7 @@ public final class HostBook {
         return new ObservedReplica(
                 replica.replica(),
                 replica.version(),
-                ObservedReplica.Phase.valueOf(replica.phase().name()),
+                replica.phase(),
                 replica.detail(),
                 ReplicaPlace.of(
                         replica.replica(),

@@ -1,7 +1,7 @@
 package io.swell.controller;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.fleet.Reception;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;

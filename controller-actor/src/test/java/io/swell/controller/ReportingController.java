@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.controller.ReportingHost.Picture;
 import io.swell.controller.ReportingHost.Refs;
 import io.swell.controller.fleet.FleetView;
-import io.swell.controller.fleet.Reception;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;
 import io.swell.shared.config.SwellSettings;

@@ -1,9 +1,11 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.controller.fleet.ReplicaLife.Draining;
 import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
+import io.swell.controller.fleet.RollingUpdate.Census;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
@@ -186,7 +188,7 @@ final class DeploymentReconciler {
                 && !deployment.knowsHowBusy(now, timing.orderTimeoutMicros())) {
             return;
         }
-        deployment.inquiry().end();
+        deployment.endInquiry();
         retire(deployment, RollingUpdate.replaced(deployment, Census.of(deployment, now)), "its host leaves", now);
         retire(
                 deployment,

@@ -2,6 +2,7 @@ package io.swell.controller.fleet;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -23,7 +24,6 @@ final class DeploymentState {
     private final DeploymentId id;
     private final Attention attention;
     private final StartBackoff backoff;
-    private final BusyInquiry inquiry = new BusyInquiry();
     private final Hang hang = new Hang();
     private final List<Replica> replicas = new ArrayList<>(1);
     private @Nullable ReplicaTemplate wanted;
@@ -46,6 +46,9 @@ final class DeploymentState {
     private String misfit = "";
     private int roomOwed;
 
+    /** When hosts were asked to count requests. They do not report that by themselves: it changes with every request. */
+    private long askedMicros = Micros.NEVER;
+
     DeploymentState(DeploymentId id, Attention attention, StartBackoff backoff) {
         this.id = id;
         this.attention = attention;
@@ -62,10 +65,6 @@ final class DeploymentState {
 
     Hang hang() {
         return hang;
-    }
-
-    BusyInquiry inquiry() {
-        return inquiry;
     }
 
     void deploy(ReplicaTemplate template) {
@@ -152,7 +151,7 @@ final class DeploymentState {
         wanted = null;
         endTrial();
         target = UNSET;
-        inquiry.end();
+        endInquiry();
         hang.end();
         setPending(0, "");
         backoff.reset();
@@ -284,13 +283,28 @@ final class DeploymentState {
      */
     boolean knowsHowBusy(long now, long patienceMicros) {
         List<Replica> running = replicas(Replica::isRunning);
-        if (!inquiry.isUnderWay()) {
-            inquiry.begin(now, patienceMicros);
+        if (!isInquiring()) {
+            askedMicros = now;
             running.stream()
                     .filter(replica -> replica.mayBeCountedSince(now))
                     .forEach(replica -> attention.ask(replica.host().id(), id));
         }
-        return !inquiry.mustWait(running, now);
+        return now >= inquiryEndsMicros(patienceMicros)
+                || running.stream().noneMatch(replica -> replica.mayBeCountedSince(askedMicros));
+    }
+
+    boolean isInquiring() {
+        return askedMicros != Micros.NEVER;
+    }
+
+    /** When replicas are chosen without the missing counts; never if nothing was asked. */
+    long inquiryEndsMicros(long patienceMicros) {
+        return Micros.after(askedMicros, patienceMicros);
+    }
+
+    /** The replicas to remove have been chosen, or none must be removed any more. */
+    void endInquiry() {
+        askedMicros = Micros.NEVER;
     }
 
     void addMover(Replica replica) {

@@ -1,7 +1,10 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.id.ProcessId;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The replicas of one deployment at an instant.
@@ -30,5 +33,153 @@ public record FleetView(
 
     public FleetView {
         hosts = List.copyOf(hosts);
+    }
+
+    static FleetView of(DeploymentState deployment, long now) {
+        return new FleetView(
+                deployment.target(),
+                deployment.count(Replica::isStarting),
+                deployment.count(Replica::isRunning),
+                deployment.count(Replica::isDraining),
+                deployment.pending(),
+                deployment.replicas().stream()
+                        .map(replica -> replica.host().id())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                health(deployment, now),
+                detail(deployment, now),
+                limit(deployment));
+    }
+
+    static DeploymentHealth health(DeploymentState deployment, long now) {
+        boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
+        if (!deployment.misfit().isEmpty() || deployment.backoff().isUnhealthy(lacking)) {
+            return DeploymentHealth.UNHEALTHY;
+        }
+        if (!slowStarts(deployment, now).isEmpty() || !flawed(deployment).isEmpty() || deployment.pending() > 0) {
+            return DeploymentHealth.DEGRADED;
+        }
+        return outdated(deployment) > 0 ? DeploymentHealth.UPDATING : DeploymentHealth.HEALTHY;
+    }
+
+    private static String detail(DeploymentState deployment, long now) {
+        return Stream.of(
+                        deployment.backoff().trouble(),
+                        update(deployment),
+                        replacing(deployment),
+                        starting(deployment, now),
+                        leaving(deployment),
+                        pending(deployment))
+                .filter(sentence -> !sentence.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String update(DeploymentState deployment) {
+        int older = deployment.count(replica -> replica.isServing() && deployment.isOlder(replica));
+        return older == 0
+                ? ""
+                : "updating to version %s: %d of %d replicas run it, %d an older one"
+                        .formatted(
+                                deployment.template().version(),
+                                deployment.count(r -> r.isRunning() && !deployment.isOlder(r)),
+                                deployment.target(),
+                                older);
+    }
+
+    private static String replacing(DeploymentState deployment) {
+        List<Replica> flawed = flawed(deployment);
+        String rest = deployment.hang().isUnderWay() ? ", and starting no others before one works" : "";
+        return flawed.isEmpty()
+                ? ""
+                : "replacing %d of its replicas%s: %s"
+                        .formatted(flawed.size(), rest, flawed.get(0).flaw());
+    }
+
+    private static List<Replica> flawed(DeploymentState deployment) {
+        return deployment.replicas(replica -> !replica.flaw().isEmpty());
+    }
+
+    private static String starting(DeploymentState deployment, long now) {
+        List<Replica> slow = slowStarts(deployment, now);
+        return slow.isEmpty()
+                ? ""
+                : "%d %s not ready, the first for %d s: the handler's start has not ended"
+                        .formatted(
+                                slow.size(),
+                                slow.size() == 1 ? "replica is" : "replicas are",
+                                (now - slow.get(0).knownSinceMicros()) / 1_000_000);
+    }
+
+    /** Oldest first. */
+    private static List<Replica> slowStarts(DeploymentState deployment, long now) {
+        return deployment.replicas(replica -> LongStart.SLOW.is(replica, now));
+    }
+
+    private static String leaving(DeploymentState deployment) {
+        int leaving = deployment.count(
+                replica -> replica.isRunning() && replica.host().isLeaving());
+        return leaving == 0 ? "" : "%d on nodes that leave, until replaced".formatted(leaving);
+    }
+
+    private static String pending(DeploymentState deployment) {
+        if (deployment.pending() > 0) {
+            return "%d %s on no host: %s"
+                    .formatted(
+                            deployment.pending(),
+                            deployment.pending() == 1 ? "replica fits" : "replicas fit",
+                            deployment.shortage());
+        }
+        return deployment.misfit().isEmpty() ? "" : "fits on no host: " + deployment.misfit();
+    }
+
+    private static String limit(DeploymentState deployment) {
+        Stream<String> cycle = deployment.replicas(Replica::isRunning).stream()
+                .map(Replica::cycle)
+                .filter(text -> !text.isEmpty())
+                .sorted()
+                .limit(1)
+                .map(text -> "calls in the cycle " + text + " found all slots taken and needed spare ones");
+        return Stream.concat(Stream.of(blocking(deployment)), cycle)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String blocking(DeploymentState deployment) {
+        long blockedMillis = deployment.replicas(Replica::isRunning).stream()
+                .mapToLong(Replica::blockedMillis)
+                .max()
+                .orElse(0);
+        return blockedMillis == 0
+                ? ""
+                : "limited by the handler, which blocks its replica for " + blockedMillis
+                        + " ms per request instead of using replica.executor()";
+    }
+
+    private static int outdated(DeploymentState deployment) {
+        return deployment.count(replica -> replica.isServing() && deployment.isOutdated(replica));
+    }
+
+    /** The health of a deployment. */
+    public enum DeploymentHealth {
+        HEALTHY,
+        /** Replicas of an older version still serve. */
+        UPDATING,
+        /** Some replicas run but do not work, or do not become ready. */
+        DEGRADED,
+        /** Replicas fail to start again and again, or crash soon after; retries continue. */
+        UNHEALTHY
+    }
+
+    /**
+     * Replicas of one deployment, of all versions.
+     *
+     * @param starting ordered, not running yet
+     * @param running ready and not draining
+     * @param draining finishing their requests
+     */
+    public record ReplicaCounts(int starting, int running, int draining) {
+
+        static final ReplicaCounts NONE = new ReplicaCounts(0, 0, 0);
     }
 }

@@ -4,6 +4,7 @@ import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -146,8 +147,8 @@ final class Host {
         return known;
     }
 
-    HostRoom room() {
-        return new HostRoom(id, replicas.size(), resources, Map.copyOf(free()));
+    HostStatus room() {
+        return new HostStatus(id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()));
     }
 
     boolean hasRoomFor(ResourceAmounts need) {

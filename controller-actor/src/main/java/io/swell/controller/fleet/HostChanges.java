@@ -3,7 +3,11 @@ package io.swell.controller.fleet;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.ReplicaPlace;
 import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes on one replica host, as present states, so that repeated changes have no effect.
@@ -36,4 +40,34 @@ public record HostChanges(
     boolean isWhole() {
         return base == EVERYTHING;
     }
+
+    /** Result of a host's report. */
+    public enum Reception {
+        /** It was taken in. */
+        NEWS,
+        /** It was ignored, because it is old or its host is gone. */
+        KNOWN,
+        /** It was ignored, because it builds on an earlier report that is missing: the host must send an inventory. */
+        BASELESS
+    }
+
+    /**
+     * One replica, as its host reports it.
+     *
+     * @param version of its template
+     * @param detail why it failed or, while it runs, why it should be replaced; empty otherwise
+     * @param place address of its actor, for handles
+     * @param requestsAtRisk requests in progress that a drain might not let finish; empty if its host does not count them
+     * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
+     * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
+     */
+    public record ObservedReplica(
+            ReplicaId replica,
+            String version,
+            ReplicaPhase phase,
+            String detail,
+            @Nullable ReplicaPlace place,
+            OptionalInt requestsAtRisk,
+            long blockedMillis,
+            String cycle) {}
 }

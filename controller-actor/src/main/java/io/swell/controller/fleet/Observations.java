@@ -1,9 +1,10 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ final class Observations {
         Replica replica = known == null ? adopt(deployment, host, observed, now) : known;
         if (observed.requestsAtRisk().isPresent()) {
             replica.counted(observed.requestsAtRisk().getAsInt(), now);
-            if (deployment.inquiry().isUnderWay()) {
+            if (deployment.isInquiring()) {
                 attention.touch(deployment.id());
             }
         }
@@ -58,7 +59,7 @@ final class Observations {
         if (known != null) {
             advance(deployment, known, observed, now);
         }
-        if (observed.phase() == Phase.RUNNING && replica.setFlaw(observed.detail())) {
+        if (observed.phase() == ReplicaPhase.RUNNING && replica.setFlaw(observed.detail())) {
             flawChanged(deployment, replica, now);
         }
     }
@@ -93,7 +94,7 @@ final class Observations {
         ReplicaLife life = ReplicaLife.adopted(observed, now, now - timing.stableMicros(), deadline);
         Replica replica = new Replica(observed.replica(), observed.version(), host, reconciler.nextNumber(), now, life);
         deployment.add(replica);
-        if (observed.phase() == Phase.START_FAILED && counts(deployment, replica)) {
+        if (observed.phase() == ReplicaPhase.START_FAILED && counts(deployment, replica)) {
             attention.routingChanged(deployment.id());
             deployment.backoff().startFailed(replica, observed.detail(), now);
         }
@@ -112,7 +113,7 @@ final class Observations {
     }
 
     private void vanish(DeploymentState deployment, Replica replica, long now) {
-        Phase phase = replica.isStarting() ? Phase.START_FAILED : Phase.CRASHED;
+        ReplicaPhase phase = replica.isStarting() ? ReplicaPhase.START_FAILED : ReplicaPhase.CRASHED;
         judge(deployment, replica, replica.life(), phase, "its host no longer has it", now);
         deployment.forget(replica);
         attention.touch(deployment.id());
@@ -120,18 +121,25 @@ final class Observations {
 
     /** Notes a start, failure or crash of the deployment when a replica changes its phase. */
     private void judge(
-            DeploymentState deployment, Replica replica, ReplicaLife before, Phase phase, String detail, long now) {
+            DeploymentState deployment,
+            Replica replica,
+            ReplicaLife before,
+            ReplicaPhase phase,
+            String detail,
+            long now) {
         boolean served = before instanceof Running || before instanceof Starting;
-        if (served && deployment.isTried(replica) && (phase == Phase.START_FAILED || phase == Phase.CRASHED)) {
+        if (served
+                && deployment.isTried(replica)
+                && (phase == ReplicaPhase.START_FAILED || phase == ReplicaPhase.CRASHED)) {
             deployment.trialFailed("on " + replica.host().id().address() + ": " + detail);
         }
-        if (!served || phase == Phase.STARTING || !counts(deployment, replica)) {
+        if (!served || phase == ReplicaPhase.STARTING || !counts(deployment, replica)) {
             return;
         }
         attention.routingChanged(deployment.id()); // the deployment's health may have changed
-        if (phase == Phase.START_FAILED) {
+        if (phase == ReplicaPhase.START_FAILED) {
             deployment.backoff().startFailed(replica, detail, now);
-        } else if (phase == Phase.CRASHED) {
+        } else if (phase == ReplicaPhase.CRASHED) {
             long ran = before instanceof Running running ? now - running.sinceMicros() : 0;
             deployment.backoff().crashed(replica, ran, detail, now);
         } else if (before instanceof Starting) {

@@ -1,8 +1,12 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.FleetView.ReplicaCounts;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -93,7 +97,7 @@ public final class ReplicaFleet {
 
     /** Running replicas of the version that is tried, in order of replica. */
     public List<RoutableReplica> tried(DeploymentId deployment) {
-        return Views.tried(state(deployment));
+        return RoutableReplica.of(state(deployment), true);
     }
 
     /** Drains all its replicas. */
@@ -243,7 +247,7 @@ public final class ReplicaFleet {
     private void finish(DeploymentState deployment, OrderBook orders) {
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
-        next = Math.min(next, deployment.inquiry().patienceEndsMicros());
+        next = Math.min(next, deployment.inquiryEndsMicros(timing.orderTimeoutMicros()));
         next = Math.min(next, RollingUpdate.nextStuckMicros(deployment, latestMicros));
         attention.schedule(deployment.id(), Math.min(next, deployment.hang().overMicros()));
         if (spreading.isMoving(deployment.id()) && !deployment.isMoving() && deployment.isAtRest()) {
@@ -287,7 +291,7 @@ public final class ReplicaFleet {
     /** In order of replica. */
     public List<RoutableReplica> routable(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null ? List.of() : Views.routable(state);
+        return state == null ? List.of() : RoutableReplica.of(state, false);
     }
 
     public int running(DeploymentId deployment) {
@@ -315,7 +319,7 @@ public final class ReplicaFleet {
     /** Whether its replicas can start; the same as in {@link #of}, as are the two above. */
     public boolean canStart(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null || Views.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
+        return state == null || FleetView.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
     /** Number of hosts needed for all replicas, including those for which there is no room. */
@@ -337,13 +341,13 @@ public final class ReplicaFleet {
     }
 
     /** Every host that has reported, in order of process. */
-    public List<HostRoom> rooms() {
+    public List<HostStatus> rooms() {
         return hosts.all().stream().map(Host::room).toList();
     }
 
     public FleetView of(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null ? FleetView.NOTHING : Views.of(state, latestMicros);
+        return state == null ? FleetView.NOTHING : FleetView.of(state, latestMicros);
     }
 
     /** Deployments that are deployed or have replicas, in order of name. */

@@ -2,6 +2,8 @@ package io.swell.controller.fleet;
 
 import static io.swell.controller.fleet.Micros.NEVER;
 
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+
 /**
  * The state of a replica: Starting → Running → Draining → Stopped, or directly to Stopped. There is a method for each
  * possible change. {@code orderDueMicros} is when the order that belongs to the state must be sent (again); never once

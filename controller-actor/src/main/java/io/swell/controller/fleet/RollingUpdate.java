@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -166,5 +167,65 @@ final class RollingUpdate {
         return count <= 0
                 ? List.of()
                 : VictimOrder.rank(deployment.replicas(which)).subList(0, count);
+    }
+
+    /**
+     * Numbers of a deployment's replicas by state. Replicas on hosts that leave count only as {@code leaving}: they serve
+     * until they have been replaced.
+     *
+     * @param target present target
+     * @param starting of the current version
+     * @param slow of these, how many have taken long; see {@link LongStart}
+     * @param stuck of these, how many have taken very long
+     * @param running of the current version
+     * @param ready running replicas whose hosts can be reached
+     * @param outdated running replicas that must be replaced for another reason, such as an older version
+     * @param leaving running on hosts that leave
+     */
+    record Census(int target, int starting, int slow, int stuck, int running, int ready, int outdated, int leaving) {
+
+        static Census of(DeploymentState deployment, long now) {
+            int starting = 0;
+            int slow = 0;
+            int stuck = 0;
+            int running = 0;
+            int ready = 0;
+            int outdated = 0;
+            int leaving = 0;
+            for (Replica replica : deployment.replicas()) {
+                if (deployment.isTried(replica)) {
+                    continue;
+                }
+                if (replica.host().isLeaving()) {
+                    leaving += replica.isRunning() ? 1 : 0;
+                } else if (!deployment.isCurrent(replica)) {
+                    outdated += replica.isRunning() ? 1 : 0;
+                } else if (replica.isStarting()) {
+                    starting++;
+                    slow += LongStart.SLOW.is(replica, now) ? 1 : 0;
+                    stuck += LongStart.STUCK.is(replica, now) ? 1 : 0;
+                } else if (replica.isRunning()) {
+                    running++;
+                    ready += replica.host().isReachable() ? 1 : 0;
+                }
+            }
+            return new Census(
+                    deployment.hang().limit(deployment.target()) + (deployment.isMoving() ? 1 : 0),
+                    starting,
+                    slow,
+                    stuck,
+                    running,
+                    ready,
+                    outdated,
+                    leaving);
+        }
+
+        int current() {
+            return starting + running;
+        }
+
+        int serving() {
+            return current() + outdated;
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.swell.controller.fleet;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaPlace;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,4 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param place address of its actor
  * @param hostReachable false while the cluster cannot reach its host; handles prefer others
  */
-public record RoutableReplica(ReplicaId replica, ProcessId host, boolean hostReachable, @Nullable ReplicaPlace place) {}
+public record RoutableReplica(ReplicaId replica, ProcessId host, boolean hostReachable, @Nullable ReplicaPlace place) {
+
+    /** The running replicas of the version on trial, or else all others; in order of replica. */
+    static List<RoutableReplica> of(DeploymentState deployment, boolean onTrial) {
+        return deployment.replicas(replica -> replica.isRunning() && deployment.isTried(replica) == onTrial).stream()
+                .map(replica -> new RoutableReplica(
+                        replica.id(), replica.host().id(), replica.host().isReachable(), replica.place()))
+                .sorted(Comparator.comparing(RoutableReplica::replica))
+                .toList();
+    }
+}

@@ -3,8 +3,8 @@ package io.swell.controller.status;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.fleet.DeployedSpecs;
-import io.swell.controller.fleet.DeploymentHealth;
 import io.swell.controller.fleet.FleetView;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;
 import io.swell.controller.load.DeploymentLoad;
@@ -165,9 +165,7 @@ public final class StatusBoard {
      */
     public HostsAnswer hosts(String after) {
         List<HostStatus> later = fleet.rooms().stream()
-                .filter(room -> room.host().address().compareTo(after) > 0)
-                .map(room -> new HostStatus(
-                        room.host().address(), room.replicas(), room.offered().amounts(), room.free()))
+                .filter(room -> room.address().compareTo(after) > 0)
                 .toList();
         return new HostsAnswer(later.stream().limit(MOST_HOSTS).toList(), later.size() <= MOST_HOSTS);
     }

@@ -3,8 +3,8 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +81,7 @@ final class BusyReplicasTest {
         busy(oldestFirst.get(2), 1);
         scene.fleet.deploy(ID, Scene.version("v2"));
         scene.settle();
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
 
         scene.settle();
 

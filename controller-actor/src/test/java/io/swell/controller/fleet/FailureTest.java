@@ -3,7 +3,8 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that do not start, or crash. */
@@ -91,7 +92,7 @@ final class FailureTest {
         scene.seconds(16).settle();
         assertThat(scene.starts()).hasSize(1);
         assertThat(scene.on("a")).hasSize(1);
-        scene.host("a").show(scene.on("a").get(0).replica(), Phase.RUNNING, "");
+        scene.host("a").show(scene.on("a").get(0).replica(), ReplicaPhase.RUNNING, "");
         scene.report(scene.host("a"));
         scene.settle();
 
@@ -130,7 +131,7 @@ final class FailureTest {
         scene.deploy("v1", 1);
         scene.settleAndProgress();
 
-        scene.seconds(16).progress(Phase.RUNNING, Phase.CRASHED, "out of luck");
+        scene.seconds(16).progress(ReplicaPhase.RUNNING, ReplicaPhase.CRASHED, "out of luck");
         scene.settle();
 
         assertThat(scene.stops()).hasSize(1);
@@ -144,7 +145,7 @@ final class FailureTest {
         for (int i = 0; i < 3; i++) {
             scene.settleAndProgress();
             assertThat(scene.running()).isEqualTo(1);
-            scene.seconds(1).progress(Phase.RUNNING, Phase.CRASHED, "boom");
+            scene.seconds(1).progress(ReplicaPhase.RUNNING, ReplicaPhase.CRASHED, "boom");
             scene.settle();
             assertThat(scene.starts()).isEmpty();
             scene.now = scene.fleet.dueMicros();
@@ -195,7 +196,7 @@ final class FailureTest {
     void anEarlyCrashIsClearedInTimeEvenIfNoReplicaHasToStart() {
         scene.deploy("v1", 1);
         scene.settleAndProgress();
-        scene.seconds(1).progress(Phase.RUNNING, Phase.CRASHED, "boom");
+        scene.seconds(1).progress(ReplicaPhase.RUNNING, ReplicaPhase.CRASHED, "boom");
         scene.fleet.setTarget(ID, 0);
         scene.settle();
         assertThat(scene.view().detail()).isNotEmpty();
@@ -213,8 +214,8 @@ final class FailureTest {
         for (int i = 0; i < 3; i++) {
             scene.settle();
             scene.seconds(30).plan();
-            scene.progress(Phase.STARTING, Phase.RUNNING);
-            scene.seconds(1).progress(Phase.RUNNING, Phase.CRASHED, "boom");
+            scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
+            scene.seconds(1).progress(ReplicaPhase.RUNNING, ReplicaPhase.CRASHED, "boom");
             scene.settle();
             scene.now = scene.fleet.dueMicros();
         }
@@ -249,6 +250,7 @@ final class FailureTest {
 
     private void failStarts(String detail) {
         scene.settle();
-        assertThat(scene.progress(Phase.STARTING, Phase.START_FAILED, detail)).isTrue();
+        assertThat(scene.progress(ReplicaPhase.STARTING, ReplicaPhase.START_FAILED, detail))
+                .isTrue();
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaFleet.Question;
 import io.swell.controller.fleet.ReplicaOperation.Drain;
 import io.swell.controller.fleet.ReplicaOperation.Start;
@@ -8,6 +9,7 @@ import io.swell.controller.fleet.ReplicaOperation.Stop;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.UnheardChanges;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +46,23 @@ final class FakeHost {
             replicas.put(
                     replica,
                     new ObservedReplica(
-                            replica, start.template().version(), Phase.STARTING, "", null, OptionalInt.empty(), 0, ""));
-        } else if (operation instanceof Drain && known != null && known.phase() == Phase.RUNNING) {
-            show(replica, Phase.DRAINING, "");
+                            replica,
+                            start.template().version(),
+                            ReplicaPhase.STARTING,
+                            "",
+                            null,
+                            OptionalInt.empty(),
+                            0,
+                            ""));
+        } else if (operation instanceof Drain && known != null && known.phase() == ReplicaPhase.RUNNING) {
+            show(replica, ReplicaPhase.DRAINING, "");
         } else if (operation instanceof Stop) {
             replicas.remove(replica);
         }
         unheard.changed(replica);
     }
 
-    void show(ReplicaId replica, Phase phase, String detail) {
+    void show(ReplicaId replica, ReplicaPhase phase, String detail) {
         replicas.computeIfPresent(
                 replica,
                 (id, before) -> new ObservedReplica(

@@ -2,13 +2,14 @@ package io.swell.controller.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.ReplicaLife.Draining;
 import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ final class FleetReplicaLifeTest {
         "Draining, START_FAILED, Stopped",
         "Draining, CRASHED, Stopped",
     })
-    void followsTheReportedPhase(String before, Phase phase, String after) {
+    void followsTheReportedPhase(String before, ReplicaPhase phase, String after) {
         ReplicaLife life =
                 switch (before) {
                     case "Starting" -> new Starting(10);
@@ -52,29 +53,32 @@ final class FleetReplicaLifeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Phase.class)
-    void neverComesBackFromStopped(Phase phase) {
+    @EnumSource(ReplicaPhase.class)
+    void neverComesBackFromStopped(ReplicaPhase phase) {
         assertThat(Stopped.unseen(10, "why").seen(observed(phase), 20, 99)).isEqualTo(Stopped.seen(10, "why"));
     }
 
     @Test
     void anOrderIsDueUntilItsEffectIsSeen() {
         assertThat(new Starting(10).orderSent(30).orderDueMicros()).isEqualTo(30);
-        assertThat(new Starting(30).seen(observed(Phase.STARTING), 20, 99).orderDueMicros())
+        assertThat(new Starting(30)
+                        .seen(observed(ReplicaPhase.STARTING), 20, 99)
+                        .orderDueMicros())
                 .isEqualTo(Long.MAX_VALUE);
         assertThat(new Draining(30, 90, "why")
-                        .seen(observed(Phase.RUNNING), 20, 99)
+                        .seen(observed(ReplicaPhase.RUNNING), 20, 99)
                         .orderDueMicros())
                 .isEqualTo(30);
         assertThat(new Draining(30, 90, "why")
-                        .seen(observed(Phase.DRAINING), 20, 99)
+                        .seen(observed(ReplicaPhase.DRAINING), 20, 99)
                         .orderDueMicros())
                 .isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void aCrashedReplicaIsStoppedAtOnce() {
-        assertThat(new Running(10).seen(observed(Phase.CRASHED), 20, 99)).isEqualTo(Stopped.seen(20, "crashed: boom"));
+        assertThat(new Running(10).seen(observed(ReplicaPhase.CRASHED), 20, 99))
+                .isEqualTo(Stopped.seen(20, "crashed: boom"));
     }
 
     @Test
@@ -92,7 +96,7 @@ final class FleetReplicaLifeTest {
         assertThat(stopped.orderSent(30).orderSent(40).isOver(40)).isFalse();
     }
 
-    private static ObservedReplica observed(Phase phase) {
+    private static ObservedReplica observed(ReplicaPhase phase) {
         return new ObservedReplica(
                 new ReplicaId(new DeploymentId("echo"), "r1"), "v1", phase, "boom", null, OptionalInt.empty(), 0, "");
     }

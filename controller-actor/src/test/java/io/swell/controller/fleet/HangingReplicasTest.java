@@ -3,8 +3,10 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,7 @@ final class HangingReplicasTest {
     void aDeploymentWithOneWorkingReplicaGrows() {
         runWith(2);
         ObservedReplica hangs = scene.on("a").get(0);
-        scene.host("a").show(hangs.replica(), Phase.RUNNING, WHY);
+        scene.host("a").show(hangs.replica(), ReplicaPhase.RUNNING, WHY);
         scene.report(scene.host("a"));
 
         scene.fleet.setTarget(ID, 4);
@@ -98,19 +100,19 @@ final class HangingReplicasTest {
 
         for (int i = 0; i < 10; i++) {
             scene.settle();
-            scene.progress(Phase.STARTING, Phase.RUNNING);
+            scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
             for (FakeHost host : scene.hosts.values()) {
                 for (ObservedReplica replica : List.copyOf(host.replicas.values())) {
-                    if (replica.version().equals("v2") && replica.phase() == Phase.RUNNING) {
+                    if (replica.version().equals("v2") && replica.phase() == ReplicaPhase.RUNNING) {
                         host.setBusy(replica.replica(), 5);
-                        host.show(replica.replica(), Phase.RUNNING, WHY);
+                        host.show(replica.replica(), ReplicaPhase.RUNNING, WHY);
                     }
                 }
                 scene.report(host);
             }
             scene.settle();
             assertThat(scene.routable()).containsAll(working);
-            scene.progress(Phase.DRAINING, Phase.DRAINED);
+            scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
             scene.seconds(5);
         }
 
@@ -138,7 +140,8 @@ final class HangingReplicasTest {
 
     private void hang() {
         for (FakeHost host : scene.hosts.values()) {
-            List.copyOf(host.replicas.values()).forEach(replica -> host.show(replica.replica(), Phase.RUNNING, WHY));
+            List.copyOf(host.replicas.values())
+                    .forEach(replica -> host.show(replica.replica(), ReplicaPhase.RUNNING, WHY));
             scene.report(host);
         }
     }

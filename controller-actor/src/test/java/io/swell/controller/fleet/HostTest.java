@@ -4,8 +4,10 @@ import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaOperation.Start;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import org.junit.jupiter.api.Test;
 
 /** Hosts that leave, vanish, or cannot be reached. */
@@ -48,10 +50,10 @@ final class HostTest {
         assertThat(scene.running()).isEqualTo(4);
 
         ObservedReplica first = scene.on("b").stream()
-                .filter(replica -> replica.phase() == Phase.STARTING)
+                .filter(replica -> replica.phase() == ReplicaPhase.STARTING)
                 .findFirst()
                 .orElseThrow();
-        scene.host("b").show(first.replica(), Phase.RUNNING, "");
+        scene.host("b").show(first.replica(), ReplicaPhase.RUNNING, "");
         scene.report(scene.host("b"));
         scene.settle();
         assertThat(scene.drains()).singleElement().satisfies(drain -> assertThat(drain.host())
@@ -142,7 +144,7 @@ final class HostTest {
     void replicasThatTheirHostDrainsLoseTheirRoutes() {
         runWith(2);
         scene.host("a").leave();
-        scene.progress(Phase.RUNNING, Phase.DRAINING);
+        scene.progress(ReplicaPhase.RUNNING, ReplicaPhase.DRAINING);
 
         assertThat(scene.routable()).isEmpty();
         assertThat(scene.view().draining()).isEqualTo(2);

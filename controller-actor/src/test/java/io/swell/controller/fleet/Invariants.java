@@ -2,12 +2,14 @@ package io.swell.controller.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.ReplicaOperation.Drain;
 import io.swell.controller.fleet.ReplicaOperation.Start;
 import io.swell.controller.fleet.ReplicaOperation.Stop;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +85,8 @@ final class Invariants {
     /** A replica that had a route must not be stopped before its graceful-shutdown timeout has passed since then. */
     void arrives(ReplicaOperation operation, FakeHost host) {
         ObservedReplica replica = host.replicas.get(operation.replica());
-        boolean alive = replica != null && (replica.phase() == Phase.RUNNING || replica.phase() == Phase.DRAINING);
+        boolean alive = replica != null
+                && (replica.phase() == ReplicaPhase.RUNNING || replica.phase() == ReplicaPhase.DRAINING);
         Long routed = lastRouted.get(operation.replica());
         if (operation instanceof Stop && alive && routed != null) {
             assertThat(cluster.now - routed)
@@ -141,7 +144,7 @@ final class Invariants {
                     .filter(replica -> replica.replica().deployment().equals(id))
                     .toList();
             assertThat(real).as("replicas of %s on hosts", id).hasSize(view.running());
-            assertThat(real).allMatch(replica -> replica.phase() == Phase.RUNNING);
+            assertThat(real).allMatch(replica -> replica.phase() == ReplicaPhase.RUNNING);
             assertThat(view.health() == DeploymentHealth.UNHEALTHY && view.pending() == 0)
                     .as("%s: %s", id, view)
                     .isFalse();

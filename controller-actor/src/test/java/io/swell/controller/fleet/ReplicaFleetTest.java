@@ -6,9 +6,11 @@ import static io.swell.controller.fleet.Scene.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaOperation.Start;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +36,7 @@ final class ReplicaFleetTest {
         scene.settle();
         assertThat(scene.fleet.takeRoutingChanges()).isEmpty();
 
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
 
         assertThat(scene.fleet.takeRoutingChanges()).containsExactly(ID);
         assertThat(scene.fleet.takeRoutingChanges()).isEmpty();
@@ -57,7 +59,7 @@ final class ReplicaFleetTest {
         scene.deploy("v1", 1);
         scene.settle();
 
-        scene.progress(Phase.STARTING, Phase.START_FAILED);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.START_FAILED);
 
         assertThat(scene.fleet.takeRoutingChanges()).containsExactly(ID);
     }
@@ -85,7 +87,7 @@ final class ReplicaFleetTest {
         scene.settle();
         assertThat(scene.stops()).isEmpty();
 
-        scene.progress(Phase.DRAINING, Phase.DRAINED);
+        scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
         scene.settle();
 
         assertThat(scene.stops()).hasSize(1);
@@ -128,7 +130,7 @@ final class ReplicaFleetTest {
         assertThat(scene.seconds(2).plan()).isEqualTo(drain);
 
         scene.settle();
-        scene.progress(Phase.RUNNING, Phase.DRAINED);
+        scene.progress(ReplicaPhase.RUNNING, ReplicaPhase.DRAINED);
         List<ReplicaOperation> stop = scene.plan();
         assertThat(scene.stops()).hasSize(1);
         assertThat(scene.seconds(2).plan()).isEqualTo(stop);
@@ -148,7 +150,7 @@ final class ReplicaFleetTest {
         scene.deploy("v1", 1);
         HostChanges before = scene.host("a").report();
         scene.settle();
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
 
         assertThat(scene.fleet.hostReported(before, scene.now)).isEqualTo(Reception.KNOWN);
         assertThat(scene.running()).isEqualTo(1);

@@ -3,8 +3,11 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.RollingUpdate.Census;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,10 +64,10 @@ final class RollingUpdateTest {
             scene.settle();
             assertThat(scene.running()).isGreaterThanOrEqualTo(10);
             assertThat(scene.running() + scene.view().starting()).isLessThanOrEqualTo(12);
-            scene.progress(Phase.STARTING, Phase.RUNNING);
+            scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
             scene.settle();
             assertThat(scene.running()).isGreaterThanOrEqualTo(10);
-            scene.progress(Phase.DRAINING, Phase.DRAINED);
+            scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
         }
 
         scene.settleAndProgress();
@@ -98,7 +101,7 @@ final class RollingUpdateTest {
         scene.deploy("v2", 4);
         for (int i = 0; i < 3; i++) {
             scene.settle();
-            scene.progress(Phase.STARTING, Phase.START_FAILED, "bad code");
+            scene.progress(ReplicaPhase.STARTING, ReplicaPhase.START_FAILED, "bad code");
             scene.settle();
             scene.now = scene.fleet.dueMicros();
         }
@@ -115,11 +118,11 @@ final class RollingUpdateTest {
         scene.deploy("v2", 4);
         for (int i = 0; i < 6; i++) {
             scene.settle();
-            scene.progress(Phase.STARTING, Phase.RUNNING);
+            scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
             scene.settle();
             crashVersion("v2");
             scene.settle();
-            scene.progress(Phase.DRAINING, Phase.DRAINED);
+            scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
             scene.now = scene.fleet.dueMicros();
         }
 
@@ -156,10 +159,10 @@ final class RollingUpdateTest {
     private void progressExceptOn(String broken) {
         for (FakeHost host : scene.hosts.values()) {
             for (ObservedReplica replica : List.copyOf(host.replicas.values())) {
-                if (replica.phase() == Phase.DRAINING) {
-                    host.show(replica.replica(), Phase.DRAINED, "");
-                } else if (replica.phase() == Phase.STARTING && host != scene.host(broken)) {
-                    host.show(replica.replica(), Phase.RUNNING, "");
+                if (replica.phase() == ReplicaPhase.DRAINING) {
+                    host.show(replica.replica(), ReplicaPhase.DRAINED, "");
+                } else if (replica.phase() == ReplicaPhase.STARTING && host != scene.host(broken)) {
+                    host.show(replica.replica(), ReplicaPhase.RUNNING, "");
                 }
             }
             scene.report(host);
@@ -171,7 +174,7 @@ final class RollingUpdateTest {
         runWith("v1", 4);
         scene.deploy("v2", 4);
         scene.settle();
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
         scene.settle();
 
         scene.deploy("v1", 4);
@@ -374,7 +377,7 @@ final class RollingUpdateTest {
         scene.hosts.values().stream()
                 .filter(host -> host.replicas.containsKey(replica.replica()))
                 .forEach(host -> {
-                    host.show(replica.replica(), Phase.RUNNING, why);
+                    host.show(replica.replica(), ReplicaPhase.RUNNING, why);
                     scene.report(host);
                 });
     }
@@ -390,7 +393,7 @@ final class RollingUpdateTest {
             host.replicas.values().stream()
                     .filter(replica -> replica.version().equals(version))
                     .toList()
-                    .forEach(replica -> host.show(replica.replica(), Phase.CRASHED, "boom"));
+                    .forEach(replica -> host.show(replica.replica(), ReplicaPhase.CRASHED, "boom"));
             scene.report(host);
         }
     }

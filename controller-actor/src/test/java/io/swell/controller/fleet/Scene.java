@@ -1,6 +1,6 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.ReplicaOperation.Drain;
 import io.swell.controller.fleet.ReplicaOperation.Start;
 import io.swell.controller.fleet.ReplicaOperation.Stop;
@@ -9,6 +9,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -159,19 +160,19 @@ final class Scene {
         while (progressed) {
             settle();
             all.addAll(orders);
-            boolean started = progress(Phase.STARTING, Phase.RUNNING);
-            boolean drained = progress(Phase.DRAINING, Phase.DRAINED);
+            boolean started = progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
+            boolean drained = progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
             progressed = started || drained;
         }
         orders = all;
     }
 
     /** Moves every replica in one phase to the other; returns whether there was any. */
-    boolean progress(Phase from, Phase to) {
+    boolean progress(ReplicaPhase from, ReplicaPhase to) {
         return progress(from, to, "");
     }
 
-    boolean progress(Phase from, Phase to, String detail) {
+    boolean progress(ReplicaPhase from, ReplicaPhase to, String detail) {
         boolean any = false;
         for (FakeHost host : hosts.values()) {
             for (ObservedReplica replica : List.copyOf(host.replicas.values())) {

@@ -1,9 +1,11 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,7 +93,7 @@ final class SimulatedCluster {
     boolean isBusy() {
         boolean changing = hosts.values().stream()
                 .flatMap(host -> host.replicas.values().stream())
-                .anyMatch(replica -> replica.phase() != Phase.RUNNING);
+                .anyMatch(replica -> replica.phase() != ReplicaPhase.RUNNING);
         return changing || fleet.dueMicros() != Long.MAX_VALUE || !orders.isEmpty();
     }
 
@@ -169,15 +171,15 @@ final class SimulatedCluster {
         for (ObservedReplica replica : List.copyOf(host.replicas.values())) {
             ReplicaId id = replica.replica();
             host.setBusy(id, random.nextInt(3));
-            if (replica.phase() == Phase.STARTING && chance(0.2)) {
+            if (replica.phase() == ReplicaPhase.STARTING && chance(0.2)) {
                 boolean fails = faults && chance(0.2);
-                host.show(id, fails ? Phase.START_FAILED : Phase.RUNNING, fails ? SIMULATED : "");
-            } else if (replica.phase() == Phase.RUNNING && faults && chance(0.003)) {
-                host.show(id, Phase.CRASHED, SIMULATED);
-            } else if (replica.phase() == Phase.RUNNING && faults && chance(0.003)) {
-                host.show(id, Phase.RUNNING, replica.detail().isEmpty() ? "its requests hang" : "");
-            } else if (replica.phase() == Phase.DRAINING && chance(faults ? 0.02 : 0.2)) {
-                host.show(id, Phase.DRAINED, SIMULATED);
+                host.show(id, fails ? ReplicaPhase.START_FAILED : ReplicaPhase.RUNNING, fails ? SIMULATED : "");
+            } else if (replica.phase() == ReplicaPhase.RUNNING && faults && chance(0.003)) {
+                host.show(id, ReplicaPhase.CRASHED, SIMULATED);
+            } else if (replica.phase() == ReplicaPhase.RUNNING && faults && chance(0.003)) {
+                host.show(id, ReplicaPhase.RUNNING, replica.detail().isEmpty() ? "its requests hang" : "");
+            } else if (replica.phase() == ReplicaPhase.DRAINING && chance(faults ? 0.02 : 0.2)) {
+                host.show(id, ReplicaPhase.DRAINED, SIMULATED);
             }
         }
     }

@@ -4,8 +4,9 @@ import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ final class SpreadingTest {
                 .as("no replica is drained before its successor runs")
                 .hasSize(4);
         assertThat(scene.on("b")).hasSize(1);
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
         scene.settle();
         assertThat(scene.drains()).hasSize(1);
 
@@ -108,7 +109,7 @@ final class SpreadingTest {
         scene.seconds(60).settle();
         assertThat(scene.on("b")).hasSize(1);
 
-        scene.progress(Phase.STARTING, Phase.START_FAILED, "no driver");
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.START_FAILED, "no driver");
         scene.settleAndProgress();
 
         assertThat(scene.on("b"))

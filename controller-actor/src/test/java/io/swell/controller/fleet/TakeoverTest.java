@@ -4,8 +4,9 @@ import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +116,7 @@ final class TakeoverTest {
     @Test
     void drainedReplicasAreStoppedBeforeAllHostsHaveReported() {
         takeOverFrom(2);
-        scene.host("a").show(scene.on("a").get(0).replica(), Phase.DRAINED, "");
+        scene.host("a").show(scene.on("a").get(0).replica(), ReplicaPhase.DRAINED, "");
         scene.report(scene.host("a"));
 
         scene.plan();
@@ -166,7 +167,7 @@ final class TakeoverTest {
         scene.report(scene.host("a"));
         scene.report(scene.host("b"));
         scene.settle();
-        scene.progress(Phase.STARTING, Phase.RUNNING);
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
         scene.settle();
         assertThat(scene.drains()).hasSize(1);
 

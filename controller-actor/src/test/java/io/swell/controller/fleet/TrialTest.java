@@ -4,8 +4,10 @@ import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ObservedReplica.Phase;
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +135,7 @@ class TrialTest {
     void aFailedStartOnTrialIsNotRepeatedAndKeepsTheDeploymentHealthy() {
         scene.fleet.tryOut(ID, version("v2"), 1);
         scene.settle();
-        scene.progress(Phase.STARTING, Phase.START_FAILED, "no model");
+        scene.progress(ReplicaPhase.STARTING, ReplicaPhase.START_FAILED, "no model");
         scene.settle();
 
         assertThat(scene.fleet.trialTrouble(ID)).endsWith("no model");
