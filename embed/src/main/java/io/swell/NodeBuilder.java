@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.node.Joining;
 import io.swell.node.metrics.NodeMetrics;
+import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.running.HandlerFactories;
 import io.swell.shared.config.ConfigProblem;
@@ -13,6 +14,7 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.NearestKey;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.worker.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,6 +70,17 @@ public final class NodeBuilder {
             system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
         }
         return this;
+    }
+
+    /**
+     * Registers a worker: the deployment's replicas take jobs from a queue and are not called.
+     *
+     * @param deployment must be declared under {@code swell.deployments}
+     * @param factory called once for each replica, and once if this process reads the backlog
+     * @throws IllegalArgumentException if the deployment already has a factory
+     */
+    public NodeBuilder worker(String deployment, QueueWorker.Factory factory) {
+        return handler(deployment, QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
     }
 
     /** A process that only runs replicas never calls {@link Swell#get}, which would report it. */

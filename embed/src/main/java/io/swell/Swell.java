@@ -13,6 +13,7 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.replica.running.HandlerFactories;
@@ -22,9 +23,12 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PayloadFormat;
+import io.swell.worker.Backlog;
+import io.swell.worker.ScaleTarget;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -147,6 +151,21 @@ public final class Swell implements Extension {
     /** Creates the handlers of the deployment's replicas in this process with this factory instead of the configured class. */
     public void registerHandler(String deployment, RequestHandlerFactory factory) {
         parts.handlers().register(new DeploymentId(deployment), factory);
+    }
+
+    /**
+     * Lets Swell decide the size of something that it does not host. Call it in several processes; the controller uses one at a time.
+     *
+     * @param deployment declared with {@code hosted = false}; it may be deployed later
+     * @param backlog the number of waiting jobs or events; called every second, and may block
+     * @throws IllegalArgumentException if the deployment already has a worker or target in this process
+     */
+    public void scale(String deployment, ScaleTarget target, Callable<? extends Number> backlog) {
+        QueueWorkers.get(system)
+                .target(
+                        new DeploymentId(deployment),
+                        target,
+                        () -> Backlog.of(backlog.call().longValue()));
     }
 
     /** The state of all deployments and processes; fails if the controller does not send all of it in time. */

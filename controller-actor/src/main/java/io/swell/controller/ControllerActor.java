@@ -85,6 +85,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final HostIntake hostIntake;
     private final SilenceWatch silence;
     private final Deployer deployer;
+    private final BacklogReaders backlogs;
     private final ControlLoop loop;
     private final SavedTexts saved;
     private final DeploymentChanges changes;
@@ -169,6 +170,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.silence = new SilenceWatch(state, settings.controller().reportExpiry(), context.getLog());
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
         this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());
+        this.backlogs = new BacklogReaders(state, (id, target) -> deployer.grant(id, target, nowMicros()));
         this.loop = new ControlLoop(
                 state, deployer, saved, routes, PayloadChannel.get(context.getSystem()), wallMillis, context.getLog());
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
@@ -213,6 +215,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(TermRefused.class, outdated -> this)
                 .onMessage(PushMetrics.class, this::onPushMetrics)
                 .onMessage(HostReport.class, this::onHostReport)
+                .onMessage(ControllerCommand.OfferBacklog.class, this::onOfferBacklog)
                 .onMessage(HostMetrics.class, this::onHostMetrics)
                 .onMessage(Turns.Settle.class, this::onSettle)
                 .onMessage(Turns.RoundOver.class, over -> onRoundOver())
@@ -297,6 +300,11 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onHostMetrics(HostMetrics message) {
         return hostIntake.take(message) ? settleSoon() : this;
+    }
+
+    private Behavior<ControllerCommand> onOfferBacklog(ControllerCommand.OfferBacklog offer) {
+        backlogs.take(offer, nowMicros());
+        return settleSoon();
     }
 
     private Behavior<ControllerCommand> onSayGoodbye(SayGoodbye message) {
@@ -427,6 +435,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private void settle(long nowMicros) {
         answers.send();
         turns.taken();
+        backlogs.check(nowMicros);
         if (loop.settle(nowMicros)) {
             turns.soon(nowMicros);
         }

@@ -57,7 +57,7 @@ class EveryKeyTest {
             "[ { replicas = 2147483647, period = 1s }, { percent = 2147483647, period = 30m } ]");
 
     private static final List<String> POLICIES =
-            List.of("ongoing-requests", "panic-window", "target-tracking", "adaptive");
+            List.of("ongoing-requests", "panic-window", "target-tracking", "adaptive", "backlog");
 
     /** Needs no processor, since the other deployments may take all of them. */
     private static final String SOUND =

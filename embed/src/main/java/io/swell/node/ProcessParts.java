@@ -30,6 +30,7 @@ import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
+import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.running.HandlerFactories;
 import io.swell.shared.config.SwellSettings;
@@ -200,6 +201,7 @@ public final class ProcessParts implements HandleRegistry {
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
+        QueueWorkers.get(system).connect(controller, pusher);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
                 : Optional.empty();
@@ -272,6 +274,7 @@ public final class ProcessParts implements HandleRegistry {
      */
     public CompletionStage<Done> leave(Duration limit) {
         NodeHealth.get(system).leaves();
+        QueueWorkers.get(system).leave();
         return AskPattern.ask(pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
                 .thenCompose(handles -> finish(handles.refs(), limit))
                 .handle((done, failure) -> Done.getInstance())

@@ -118,7 +118,8 @@ class SimulateTest {
     @Test
     void refusesUnknownPolicies() throws IOException {
         flags += " --policy none";
-        String rule = "must be one of adaptive, ongoing-requests, panic-window, target-tracking or a class of your own";
+        String rule =
+                "must be one of adaptive, backlog, ongoing-requests, panic-window, target-tracking or a class of your own";
         assertThat(run().refusal()).isEqualTo("--policy " + rule + ", was: none");
 
         flags = " --set policy=none";

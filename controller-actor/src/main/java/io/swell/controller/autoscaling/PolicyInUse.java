@@ -54,6 +54,7 @@ public final class PolicyInUse {
         policy = other;
         timer = PolicyNames.isBuiltIn(other) ? null : new PolicyTimer(limit);
         watchFailure = null;
+        dueMicros = Long.MAX_VALUE;
         sizesColdStart = false;
     }
 
@@ -93,9 +94,9 @@ public final class PolicyInUse {
         return call(context.nowMicros(), () -> policy.desiredReplicas(context));
     }
 
-    /** Whether it is a {@link WatchingPolicy}: it needs no scaling factors and no delays. */
+    /** Whether it is a {@link WatchingPolicy} that needs no scaling factors and no delays. */
     public boolean hasMemory() {
-        return policy instanceof WatchingPolicy;
+        return policy instanceof WatchingPolicy && !(policy instanceof BacklogPolicy);
     }
 
     /** When a policy with a memory must take in the load again; {@link Long#MAX_VALUE} for never. */
@@ -132,7 +133,7 @@ public final class PolicyInUse {
 
     /** Whether its answer may change with nothing but time. A {@link WatchingPolicy} says itself when. */
     public boolean mayGoByTime() {
-        return isCustom() && !hasMemory();
+        return !hasMemory() && (isCustom() || dueMicros != Long.MAX_VALUE);
     }
 
     /** Whether it has a state that the next controller continues from. */

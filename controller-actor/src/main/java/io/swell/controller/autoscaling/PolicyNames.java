@@ -1,6 +1,7 @@
 package io.swell.controller.autoscaling;
 
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.NearestKey;
 import io.swell.shared.input.ShortText;
 import java.lang.reflect.InvocationTargetException;
@@ -25,7 +26,9 @@ final class PolicyNames {
                     "target-tracking",
                     TargetTrackingPolicy::new,
                     AutoscalingConfig.ADAPTIVE,
-                    AdaptivePolicy::new)));
+                    AdaptivePolicy::new,
+                    BacklogConfig.POLICY,
+                    BacklogPolicy::new)));
 
     private static final Set<Class<?>> CLASSES = ALL.values().stream()
             .map(Supplier::get)

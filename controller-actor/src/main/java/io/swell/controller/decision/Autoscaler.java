@@ -143,6 +143,15 @@ public final class Autoscaler {
         deployments.touch(scaled);
     }
 
+    /** Sets the limits of a deployment's queue or scale target. */
+    public void limit(DeploymentId deployment, QueueLimits limits) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled != null && !scaled.state.queue().equals(limits)) {
+            scaled.state.limit(limits);
+            deployments.touch(scaled);
+        }
+    }
+
     /** Notes how many replicas run, and returns whether that changed. */
     public boolean observeRunning(DeploymentId deployment, int running) {
         Scaled scaled = deployments.find(deployment);
@@ -198,7 +207,8 @@ public final class Autoscaler {
                 reporters.fresh(),
                 reporters.unreachable(),
                 scaled.load.missingOngoing(),
-                reporters.watchedFor(scaled.state.lookBackMicros(), nowMicros),
+                reporters.watchedFor(scaled.state.lookBackMicros(), nowMicros)
+                        && scaled.state.knewBacklogForLookBack(nowMicros),
                 nowMicros - oldestReportMicros,
                 oldestReportMicros < distrustedBeforeMicros);
         return new Observation(

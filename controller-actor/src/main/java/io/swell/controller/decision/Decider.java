@@ -22,6 +22,7 @@ import io.swell.shared.input.ShortText;
  * load      requests ongoing over the look-back window
  * policy    replicas for that load                         {@link AutoscalingPolicy}
  * factors   how much of the way there at once              {@link ScalingFactors}
+ * queue     useful and allowed numbers                     {@link QueueLimits}
  * coverage  could processes that do not report change it?  {@link Coverage}
  * delay     has it been wanted for long enough?            {@link ScalingDelay}
  * bounds    min-replicas, max-replicas, schedule           {@link ReplicaBounds}
@@ -34,6 +35,8 @@ final class Decider {
     private final Observation seen;
     private final Reading load;
     private final Memory memory;
+    private QueueLimits queue = QueueLimits.NONE;
+    private long unchangedMicros = Long.MAX_VALUE;
 
     /** Replicas decided last, between the bounds. */
     private final int current;
@@ -58,6 +61,13 @@ final class Decider {
         this.wanted = current;
     }
 
+    /** Sets the limits of a queue or scale target, and the time since the last change. */
+    Decider within(QueueLimits limits, long sinceChangeMicros) {
+        queue = limits;
+        unchangedMicros = sinceChangeMicros;
+        return this;
+    }
+
     /** What a policy may see, given a load. */
     AutoscalingContext context(double ongoing) {
         return new AutoscalingContext(rules.config(), rules.slots(), seen, load.ongoing(), ongoing, current);
@@ -66,6 +76,9 @@ final class Decider {
     Decision decide() {
         if (!seen.coverage().hasReports()) {
             return hold(DecisionReason.NO_REPORTS, ScalingDelay.NONE);
+        }
+        if (!queue.problem().isEmpty()) {
+            return hold(DecisionReason.BACKLOG_UNKNOWN, ScalingDelay.NONE);
         }
         if (startsFromZero()) {
             return startFirst();
@@ -99,8 +112,8 @@ final class Decider {
             first = Math.max(first, wanted);
         }
         desired = first;
-        wanted = first;
-        return scaleTo(first, DecisionReason.COLD_START, memory.delay());
+        wanted = queue.fit(first, rules.bounds());
+        return scaleTo(wanted, DecisionReason.COLD_START, memory.delay());
     }
 
     /** Asks the policy. If it fails, what was wanted before stays. */
@@ -125,6 +138,7 @@ final class Decider {
         wanted = policy.hasMemory()
                 ? Math.max(WholeReplicas.up(answer), seen.ongoing() > 0 ? 1 : 0)
                 : rules.factors().next(answer, seen.running(), current);
+        wanted = queue.fit(wanted, rules.bounds());
         return DecisionReason.AS_WANTED;
     }
 
@@ -196,6 +210,11 @@ final class Decider {
             return hold(
                     isMore ? DecisionReason.WAITS_FOR_UPSCALE_DELAY : DecisionReason.WAITS_FOR_DOWNSCALE_DELAY, since);
         }
+        long pauseMicros = queue.pauseMicros(rules.config());
+        if (unchangedMicros < pauseMicros) {
+            delay = new Delay(unchangedMicros, pauseMicros);
+            return hold(DecisionReason.WAITS_BETWEEN_CHANGES, since);
+        }
         int most = peak == null ? 0 : peak.replicas(now, wanted);
         return most > rules.bounds().clamp(wanted)
                 ? scaleTo(ScalingDelay.targetFor(most, current), DecisionReason.AS_WANTED, since)
@@ -230,7 +249,8 @@ final class Decider {
                 delay,
                 seen.coverage(),
                 rules.bounds().scheduleOf(reason, target < before),
-                "");
+                "",
+                queue);
         Memory continued = new Memory(target, next, memory.recentPeak());
         return new Decision(before, target, reason, basis, null, dueMicros(reason, target != before), continued);
     }

@@ -33,6 +33,7 @@ public record Decision(
      * @param coverage which processes reported
      * @param schedule name of the schedule window whose bound applied; empty for none
      * @param followed what the policy says it followed; empty for nothing
+     * @param queue limits of its queue or scale target
      */
     public record Basis(
             long atMicros,
@@ -43,10 +44,11 @@ public record Decision(
             Delay delay,
             Coverage coverage,
             String schedule,
-            String followed) {
+            String followed,
+            QueueLimits queue) {
 
         private Basis with(Delay other, String says) {
-            return new Basis(atMicros, config, running, load, wanted, other, coverage, schedule, says);
+            return new Basis(atMicros, config, running, load, wanted, other, coverage, schedule, says, queue);
         }
     }
 

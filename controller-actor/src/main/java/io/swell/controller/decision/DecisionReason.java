@@ -22,6 +22,10 @@ public enum DecisionReason {
     COLD_START,
     /** No replica runs, and there is no request; or the policy wants replicas, which are started without a delay. */
     NOTHING_RUNS,
+    /** The backlog of a worker or scale target cannot be read. */
+    BACKLOG_UNKNOWN,
+    /** Another number is wanted, but the last change is too recent. */
+    WAITS_BETWEEN_CHANGES,
     /** No process reports. */
     NO_REPORTS,
     /** Fewer replicas are wanted, but not every process has reported for a whole look-back period. */

@@ -31,6 +31,9 @@ public final class DeploymentScaler {
     private LookBackWindow window;
     private Memory memory;
     private int target;
+    private QueueLimits queue = QueueLimits.NONE;
+    private long changedMicros = Long.MIN_VALUE;
+    private long backlogUnknownMicros = Long.MIN_VALUE;
     private long dueMicros = Long.MIN_VALUE;
     private @Nullable Decision latest;
     private @Nullable DecisionReason lastReason;
@@ -71,7 +74,7 @@ public final class DeploymentScaler {
 
     private Decision decide(Observation seen, Reading load) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
-        Decider decider = new Decider(now, policy, seen, load, memory);
+        Decider decider = decider(now, seen, load);
         if (seen.coverage().hasReports()) {
             policy.watch(decider.context(load.ongoing()));
         }
@@ -79,6 +82,9 @@ public final class DeploymentScaler {
         if (memory.recentPeak() != null) {
             int wanted = now.bounds().clamp(decided.basis().wanted().replicas());
             memory.recentPeak().record(seen.nowMicros(), wanted);
+        }
+        if (!queue.problem().isEmpty()) {
+            backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
         Decision decision = overrides.apply(decided, target);
@@ -91,8 +97,35 @@ public final class DeploymentScaler {
         return budget.isWaiting() ? latest : carryOut(latest);
     }
 
+    private Decider decider(DecisionRules now, Observation seen, Reading load) {
+        long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
+        return new Decider(now, policy, seen, load, memory).within(queue, sinceChange);
+    }
+
+    /** The limits of its queue or scale target. */
+    public QueueLimits queue() {
+        return queue;
+    }
+
+    /** Workers are idle while their queue is away, which must not count as low load afterwards. */
+    boolean knewBacklogForLookBack(long nowMicros) {
+        return backlogUnknownMicros == Long.MIN_VALUE || nowMicros - backlogUnknownMicros >= lookBackMicros();
+    }
+
+    void limit(QueueLimits limits) {
+        queue = limits;
+    }
+
+    /** Lets {@code min-time-between-changes} begin. */
+    public void changedAt(long micros) {
+        changedMicros = micros;
+    }
+
     /** Sets the target. Each change of target or reason is remembered. */
     private Decision carryOut(Decision decision) {
+        if (isChange(decision)) {
+            changedAt(decision.atMicros());
+        }
         target = decision.target();
         latest = decision;
         if (isChange(decision) || decision.reason() != lastReason) {
@@ -130,7 +163,7 @@ public final class DeploymentScaler {
 
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
-        return overrides.apply(new Decider(now, policy, seen, window.read(seen), memory).decide(), target);
+        return overrides.apply(decider(now, seen, window.read(seen)).decide(), target);
     }
 
     /** The latest decision. */

@@ -4,6 +4,7 @@ import io.swell.controller.ControlLoop;
 import io.swell.controller.ControllerState;
 import io.swell.controller.RoutePublisher;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -65,6 +66,9 @@ public final class Deployer {
                 autoscaler.adopt(config.id(), saved.target());
                 autoscaler.order(config.id(), saved.order(), nowMicros);
             });
+            if (!config.hosted()) {
+                autoscaler.limit(config.id(), QueueLimits.NO_TARGET);
+            }
             String trouble = autoscaler.of(config.id()).policyTrouble();
             if (!trouble.isEmpty()) {
                 log.warn(
@@ -157,15 +161,16 @@ public final class Deployer {
      */
     void deploy(DeploymentConfig config, AppliedStatus status, long nowMicros) {
         DeploymentId id = config.id();
-        boolean isNew = specs.config(id) == null;
+        DeploymentConfig before = specs.config(id);
         autoscaler.deploy(id, config.autoscaling(), config.maxOngoingRequests(), nowMicros);
         specs.put(config, status);
         fleet.endTrial(id);
         fleet.deploy(id, specs.template(config));
         shareAgain(id);
-        if (isNew) {
+        if (before == null || before.hosted() != config.hosted()) {
+            autoscaler.limit(id, config.hosted() ? QueueLimits.NONE : QueueLimits.NO_TARGET);
             int target = autoscaler.target(id);
-            fleet.setTarget(id, target);
+            place(id, target);
             // later than what another node may have saved for a removed deployment of this name
             memory.noteTarget(id, target, autoscaler.of(id).order(nowMicros), wallMillis.getAsLong());
         }
@@ -195,8 +200,13 @@ public final class Deployer {
 
     /** Sets a deployment's target: its replicas are started or drained accordingly, and the target is saved. */
     public void grant(DeploymentId deployment, int target, long nowMicros) {
-        fleet.setTarget(deployment, target);
+        place(deployment, target);
         memory.noteTarget(deployment, target, autoscaler.of(deployment).order(nowMicros));
+    }
+
+    private void place(DeploymentId deployment, int target) {
+        fleet.setTarget(
+                deployment, Objects.requireNonNull(specs.config(deployment)).hosted() ? target : 0);
     }
 
     /** Takes an operator's command. */

@@ -7,15 +7,18 @@ import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.controller.fleet.RollingUpdate.Census;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -59,12 +62,21 @@ final class DeploymentReconciler {
     private final Hosts hosts;
     private final FleetTiming timing;
     private final Supplier<String> suffixes;
+    private final Set<DeploymentId> workers = new HashSet<>();
     private long replicasNumbered;
 
     DeploymentReconciler(Hosts hosts, FleetTiming timing, Supplier<String> suffixes) {
         this.hosts = hosts;
         this.timing = timing;
         this.suffixes = suffixes;
+    }
+
+    void setWorkers(DeploymentId deployment, boolean areWorkers) {
+        if (areWorkers) {
+            workers.add(deployment);
+        } else {
+            workers.remove(deployment);
+        }
     }
 
     void endUnwanted(DeploymentState deployment, long now) {
@@ -263,7 +275,11 @@ final class DeploymentReconciler {
     private void endOverdue(DeploymentState deployment, long now) {
         for (Replica replica : deployment.replicas()) {
             if (replica.life() instanceof Draining draining && draining.deadlineMicros() <= now) {
-                deployment.move(replica, draining.toStopped(now, "did not finish in time"));
+                deployment.move(
+                        replica,
+                        workers.contains(deployment.id())
+                                ? new Draining(draining.orderDueMicros(), Micros.NEVER, draining.reason())
+                                : draining.toStopped(now, "did not finish in time"));
             } else if (replica.life() instanceof Stopped stopped
                     && stopped.isOver(now)
                     && replica.host().isReachable()) {
@@ -297,6 +313,9 @@ final class DeploymentReconciler {
             if (replica.life() instanceof Running running) {
                 deployment.move(
                         replica, running.toDraining(now, drainDeadline(deployment, replica.version(), now), reason));
+            } else if (replica.isStarting() && workers.contains(deployment.id())) {
+                // It may have started and taken jobs since its host's last report.
+                deployment.move(replica, new Draining(now, Micros.NEVER, reason));
             } else if (replica.life() instanceof Starting starting) {
                 deployment.move(replica, starting.toStopped(now, reason));
             }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ public final class ReplicaFleet {
     private final RandomGenerator random;
     private final Attention attention = new Attention();
     private final Map<DeploymentId, DeploymentState> deployments = new HashMap<>();
+    private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
@@ -294,13 +296,31 @@ public final class ReplicaFleet {
         return state == null ? List.of() : RoutableReplica.of(state, false);
     }
 
+    /** Sets whether the deployment's replicas are workers, which drain without a deadline. */
+    public void setWorkers(DeploymentId deployment, boolean areWorkers) {
+        reconciler.setWorkers(deployment, areWorkers);
+    }
+
+    /** Sets the size of a scale target, which counts as its running replicas; empty if it is none any more. */
+    public void setTargetSize(DeploymentId deployment, OptionalInt size) {
+        size.ifPresentOrElse(known -> targetSizes.put(deployment, known), () -> targetSizes.remove(deployment));
+        attention.routingChanged(deployment);
+    }
+
     public int running(DeploymentId deployment) {
+        Integer size = targetSizes.get(deployment);
+        if (size != null) {
+            return size;
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null ? 0 : state.count(replica -> replica.isRunning() && !state.isTried(replica));
     }
 
     /** The same numbers as in {@link #of}, at less cost. */
     public ReplicaCounts counts(DeploymentId deployment) {
+        if (targetSizes.containsKey(deployment)) {
+            return new ReplicaCounts(0, running(deployment), 0);
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null ? ReplicaCounts.NONE : state.counts();
     }

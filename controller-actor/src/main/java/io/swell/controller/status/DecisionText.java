@@ -112,6 +112,10 @@ public final class DecisionText {
             case OUT_OF_BOUNDS -> decision.target() < decision.before() ? limited() : raised();
             case COLD_START -> coldStart();
             case NOTHING_RUNS -> nothingRuns();
+            case BACKLOG_UNKNOWN -> basis.queue().problem() + "; replicas are kept";
+            case WAITS_BETWEEN_CHANGES ->
+                needed() + "; waits " + time(basis.delay().ofMicros()) + " after the last change, "
+                        + time(basis.delay().lastedMicros()) + " so far (min-time-between-changes)";
             case NO_REPORTS -> noReports();
             case NOT_WATCHED_YET -> needed() + ", but not every process has reported for a whole look-back-period yet";
             case CONTROLLER_LAGGING ->
@@ -168,6 +172,20 @@ public final class DecisionText {
 
     private String needed() {
         Wanted wanted = basis.wanted();
+        int whole = WholeReplicas.up(wanted.desired());
+        boolean isCapped =
+                whole > wanted.replicas() && wanted.replicas() >= basis.queue().usefulReplicas();
+        boolean isRounded =
+                whole != wanted.replicas() && basis.queue().allowedSizes().contains(wanted.replicas());
+        if (!isCapped && !isRounded) {
+            return needed(wanted);
+        }
+        return needed(new Wanted(wanted.desired(), whole, ""))
+                + (isCapped ? ", but the queue has work for only " : ", rounded to the allowed size ")
+                + wanted.replicas();
+    }
+
+    private String needed(Wanted wanted) {
         if (!basis.followed().isEmpty()) {
             return "policy " + basis.config().policy() + " wants " + replicas(wanted.replicas()) + " ("
                     + basis.followed() + ")";

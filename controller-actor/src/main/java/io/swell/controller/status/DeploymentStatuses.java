@@ -60,17 +60,19 @@ final class DeploymentStatuses {
                 latest.desired(),
                 scaler.target(),
                 view.starting(),
-                view.running(),
+                config.hosted() ? view.running() : fleet.running(config.id()),
                 view.draining(),
                 view.pending(),
                 view.hosts().stream().map(ProcessId::address).toList(),
                 trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY,
-                joined(trouble, nothingWorks, view.detail()),
+                joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
                 newest(decisions, scaler.history()),
-                view.health() == DeploymentHealth.DEGRADED || !nothingWorks.isEmpty(),
+                view.health() == DeploymentHealth.DEGRADED
+                        || !nothingWorks.isEmpty()
+                        || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
                 Optional.of(why));
     }

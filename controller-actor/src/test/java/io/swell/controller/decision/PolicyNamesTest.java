@@ -56,7 +56,7 @@ class PolicyNamesTest {
             assertThat(AutoscalingPolicy.named(name)).isNotSameAs(AutoscalingPolicy.named(name));
         }
         assertThat(AutoscalingPolicy.names())
-                .containsExactly("adaptive", "ongoing-requests", "panic-window", "target-tracking");
+                .containsExactly("adaptive", "backlog", "ongoing-requests", "panic-window", "target-tracking");
     }
 
     @Test
@@ -75,7 +75,7 @@ class PolicyNamesTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "crystal-ball, must be one of [",
-        "adaptve, 'must be one of [adaptive, ongoing-requests, panic-window, target-tracking] or the name of a class"
+        "adaptve, 'must be one of [adaptive, backlog, ongoing-requests, panic-window, target-tracking] or the name of a class"
                 + " (nearest: adaptive)'",
         "com.acme.Missing, must be one of [",
         HERE + "Bystander, must name a class that implements",

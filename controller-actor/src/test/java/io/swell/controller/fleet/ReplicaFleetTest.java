@@ -95,6 +95,32 @@ final class ReplicaFleetTest {
         assertThat(scene.view().draining()).isZero();
     }
 
+    @Test
+    void aWorkerDrainsWithoutADeadline() {
+        runWith(1);
+        scene.fleet.setWorkers(ID, true);
+        scene.fleet.setTarget(ID, 0);
+        scene.settle();
+        scene.seconds(86_400).settle();
+        assertThat(scene.stops()).isEmpty();
+
+        scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
+        scene.settle();
+        assertThat(scene.stops()).hasSize(1);
+    }
+
+    @Test
+    void aStartingWorkerIsDrainedSinceItMayHaveJobsAlready() {
+        scene.fleet.setWorkers(ID, true);
+        scene.deploy("v1", 1);
+        scene.settle();
+        scene.fleet.setTarget(ID, 0);
+        scene.settle();
+
+        assertThat(scene.drains()).hasSize(1);
+        assertThat(scene.stops()).isEmpty();
+    }
+
     // The replica has 20 s to drain, and the controller allows 2 s more.
     @Test
     void aReplicaThatDoesNotFinishIsStoppedAfterItsTimeout() {

@@ -45,6 +45,9 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     public record RegisterHandle(HandleId handle, LoadMeter meter, ActorRef<HandleCommand> ref)
             implements PusherCommand.Local {}
 
+    /** Adds a meter that counts for as long as the process runs. */
+    public record RegisterMeter(HandleId id, LoadMeter meter) implements PusherCommand.Local {}
+
     /** Makes the next report urgent: the deployment has requests and no replica, or its load has grown much. */
     public record NoteUrgency(DeploymentId deployment) implements PusherCommand.Local {}
 
@@ -127,6 +130,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     public Receive<PusherCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(RegisterHandle.class, this::onRegisterHandle)
+                .onMessage(RegisterMeter.class, added -> pushIfDue(reports.register(added.id(), added.meter())))
                 .onMessage(HandleGone.class, this::onHandleGone)
                 .onMessage(NoteUrgency.class, this::onNoteUrgency)
                 .onMessage(NoteRouting.class, this::onNoteRouting)

@@ -5,6 +5,7 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.JsonCall;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,6 +62,11 @@ final class GuardedHandler {
 
     private static @Nullable String problem(Outcome outcome) {
         return outcome.failure() == null ? null : Failures.rootCause(outcome.failure());
+    }
+
+    /** The jobs of a handler that fetches work itself. */
+    Optional<PulledJobs> jobs() {
+        return handler instanceof PulledJobs jobs ? Optional.of(jobs) : Optional.empty();
     }
 
     /** Whether the handler has a health check. */

@@ -71,6 +71,10 @@ public final class ReplicaActor {
         INSTANCE
     }
 
+    private enum JobsEnded implements ReplicaCommand.Local {
+        INSTANCE
+    }
+
     private record StopEnded(Outcome outcome) implements ReplicaCommand.Local {}
 
     /** A check that blocks the thread leads to a replacement after the time that this many failed checks take. */
@@ -83,6 +87,7 @@ public final class ReplicaActor {
     private final String version;
     private final Duration gracefulShutdownTimeout;
     private final GuardedHandler handler;
+    private final Runnable beginJobs;
     private final ActorRef<HostCommand> host;
     private final Fitness fitness;
     /** Runs tasks even while user code blocks the replica's thread. */
@@ -98,6 +103,8 @@ public final class ReplicaActor {
     private final ReplicaLog log;
     /** Its end is not logged either: starts may fail for days. */
     private boolean hasFailedToStart;
+
+    private boolean awaitsJobs;
 
     private boolean hasReportedCycle;
 
@@ -161,6 +168,7 @@ public final class ReplicaActor {
         this.version = spec.version();
         this.gracefulShutdownTimeout = spec.gracefulShutdownTimeout();
         this.handler = handler;
+        this.beginJobs = () -> handler.jobs().ifPresent(jobs -> jobs.begin(gauge, spec.maxOngoingRequests()));
         this.host = host;
         this.fitness = new Fitness(why -> {
             log.needsReplacing(why);
@@ -231,6 +239,7 @@ public final class ReplicaActor {
                 .onMessage(
                         StartEnded.class,
                         ended -> draining(false)) // the handler is not needed any more, whether it started or failed
+                .onMessage(JobsEnded.class, ended -> onJobsEnded())
                 .onMessageEquals(TimeIsOver.FOR_DRAINING, this::onDrainingTimeout)
                 .onMessageEquals(Order.STOP, () -> stop("was stopped", startPending))
                 .build();
@@ -271,6 +280,7 @@ public final class ReplicaActor {
             return endFailed(detail, false);
         }
         failedStarts.succeeded(replica.deployment());
+        beginJobs.run();
         log.started();
         host.tell(new ReplicaNews.Started(replica));
         if (handler.hasCheck()) {
@@ -460,6 +470,10 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> drain(boolean startPending) {
         log.draining();
+        handler.jobs().ifPresent(jobs -> {
+            awaitsJobs = true;
+            context.pipeToSelf(jobs.finish(), (done, never) -> JobsEnded.INSTANCE);
+        });
         timers.cancel(TimeIsOver.FOR_HELD_SLOTS);
         timers.cancel(TimeIsOver.UNTIL_NEXT_CHECK);
         timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
@@ -471,12 +485,17 @@ public final class ReplicaActor {
         if (!requests.hasStreams() && abandoned.areTheOnlyRequests()) {
             failAll("was replaced while it had the request, whose caller had given up");
         }
-        if (requests.isEmpty()) {
+        if (requests.isEmpty() && !awaitsJobs) {
             timers.cancel(TimeIsOver.FOR_DRAINING);
             log.drained();
             host.tell(new ReplicaNews.Drained(replica));
         }
         return Behaviors.same();
+    }
+
+    private Behavior<ReplicaCommand> onJobsEnded() {
+        awaitsJobs = false;
+        return reportIfDrained();
     }
 
     private Behavior<ReplicaCommand> onDrainingTimeout() {

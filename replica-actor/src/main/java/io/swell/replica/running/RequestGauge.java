@@ -54,13 +54,13 @@ public final class RequestGauge {
      *
      * @param oldestBegunNanos when the first of them began; ignored if there are none
      */
-    void has(int requests, long oldestBegunNanos) {
+    public void has(int requests, long oldestBegunNanos) {
         oldestNanos = oldestBegunNanos;
         ongoing = requests;
     }
 
     /** A request has ended. */
-    void ended(long begunNanos) {
+    public void ended(long begunNanos) {
         long tookNanos = nanoTime.getAsLong() - begunNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
         ended.incrementAndGet();

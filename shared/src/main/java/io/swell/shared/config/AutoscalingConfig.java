@@ -27,6 +27,7 @@ import java.util.OptionalInt;
  * @param targetTracking settings of the policy of that name
  * @param overlays {@code schedule}, {@code recommend-only} and {@code fallback}, which override decisions
  * @param downscaleToRecentPeak whether a downscale goes no further than to the most replicas wanted within its delay
+ * @param backlog settings for workers and scale targets
  */
 public record AutoscalingConfig(
         int minReplicas,
@@ -45,7 +46,8 @@ public record AutoscalingConfig(
         PanicWindowConfig panicWindow,
         TargetTrackingConfig targetTracking,
         @JsonUnwrapped OverlayConfig overlays,
-        boolean downscaleToRecentPeak) {
+        boolean downscaleToRecentPeak,
+        BacklogConfig backlog) {
 
     /** Name of the default policy if {@code slo.wait} is set. */
     public static final String ADAPTIVE = "adaptive";
@@ -71,7 +73,8 @@ public record AutoscalingConfig(
             PanicWindowConfig.DEFAULT,
             TargetTrackingConfig.DEFAULT,
             OverlayConfig.NONE,
-            false);
+            false,
+            BacklogConfig.DEFAULT);
 
     public AutoscalingConfig {
         int initial = initialReplicas.orElse(minReplicas);
@@ -145,11 +148,15 @@ public record AutoscalingConfig(
                 panicWindow,
                 targetTracking,
                 others,
-                downscaleToRecentPeak);
+                downscaleToRecentPeak,
+                backlog);
     }
 
-    /** The default policy: {@code adaptive} if a waiting time is promised. */
-    private static String usual(Optional<ServiceLevelConfig> slo) {
+    /** The default policy: {@code backlog} if it has a time to drain, {@code adaptive} if a waiting time is promised. */
+    private static String usual(Optional<ServiceLevelConfig> slo, Optional<BacklogConfig> backlog) {
+        if (backlog.flatMap(BacklogConfig::drainWithin).isPresent()) {
+            return BacklogConfig.POLICY;
+        }
         return slo.flatMap(ServiceLevelConfig::longestWait).isPresent() ? ADAPTIVE : ONGOING_REQUESTS;
     }
 
@@ -159,6 +166,7 @@ public record AutoscalingConfig(
         Optional<PanicWindowConfig> panic = PanicWindowConfig.read(section.section("panic-window"));
         Optional<TargetTrackingConfig> tracking = TargetTrackingConfig.read(section.section("target-tracking"));
         Optional<OverlayConfig> overlays = OverlayConfig.read(section);
+        Optional<BacklogConfig> backlog = BacklogConfig.read(section.section("backlog"));
         return section.build(() -> new AutoscalingConfig(
                         section.wholeNumber("min-replicas"),
                         section.optionalWholeNumber("initial-replicas"),
@@ -171,12 +179,17 @@ public record AutoscalingConfig(
                         section.number("upscaling-factor"),
                         section.number("downscaling-factor"),
                         section.read("aggregation-function", AggregationFunction.TYPE),
-                        section.optional("policy", ValueType.TEXT).orElseGet(() -> usual(slo)),
+                        section.optional("policy", ValueType.TEXT).orElseGet(() -> usual(slo, backlog)),
                         slo.orElse(ServiceLevelConfig.STAND_IN),
                         panic.orElse(PanicWindowConfig.DEFAULT),
                         tracking.orElse(TargetTrackingConfig.DEFAULT),
                         overlays.orElse(OverlayConfig.NONE),
-                        section.read("downscale-to-recent-peak", ValueType.TRUTH)))
-                .filter(config -> slo.isPresent() && panic.isPresent() && tracking.isPresent() && overlays.isPresent());
+                        section.read("downscale-to-recent-peak", ValueType.TRUTH),
+                        backlog.orElse(BacklogConfig.DEFAULT)))
+                .filter(config -> slo.isPresent()
+                        && panic.isPresent()
+                        && tracking.isPresent()
+                        && overlays.isPresent()
+                        && backlog.isPresent());
     }
 }

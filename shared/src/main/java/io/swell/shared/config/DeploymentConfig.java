@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.typesafe.config.ConfigRenderOptions;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Optional;
  *     empty for never
  * @param routing retries, hedging and outliers
  * @param autoscaling a fixed number of replicas is an equal minimum and maximum
+ * @param hosted false for a scale target, of which Swell only decides the size
  */
 public record DeploymentConfig(
         DeploymentId id,
@@ -33,7 +35,8 @@ public record DeploymentConfig(
         Duration gracefulShutdownTimeout,
         Optional<Duration> abandonedRequestTimeout,
         @JsonUnwrapped RoutingConfig routing,
-        AutoscalingConfig autoscaling) {
+        AutoscalingConfig autoscaling,
+        boolean hosted) {
 
     public DeploymentConfig {
         Require rules = new Require()
@@ -60,7 +63,8 @@ public record DeploymentConfig(
                 gracefulShutdownTimeout,
                 abandonedRequestTimeout,
                 routing,
-                autoscaling);
+                autoscaling,
+                hosted);
     }
 
     /** The same with another policy. */
@@ -80,7 +84,8 @@ public record DeploymentConfig(
                 gracefulShutdownTimeout,
                 abandonedRequestTimeout,
                 routing,
-                other);
+                other,
+                hosted);
     }
 
     /**
@@ -102,7 +107,8 @@ public record DeploymentConfig(
                         section.duration("graceful-shutdown-timeout"),
                         section.optionalDuration("abandoned-request-timeout"),
                         routing.orElse(RoutingConfig.DEFAULT),
-                        autoscaling.orElse(AutoscalingConfig.STAND_IN)))
+                        autoscaling.orElse(AutoscalingConfig.STAND_IN),
+                        section.read("hosted", ValueType.TRUTH)))
                 .filter(config -> resources.isPresent() && routing.isPresent() && autoscaling.isPresent());
     }
 }

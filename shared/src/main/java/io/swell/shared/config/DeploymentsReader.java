@@ -160,7 +160,8 @@ final class DeploymentsReader {
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout(),
                 first(config.routing()),
-                first(config.autoscaling()));
+                first(config.autoscaling()),
+                config.hosted());
     }
 
     @SuppressWarnings("unchecked") // equal parts have the same type

@@ -123,6 +123,21 @@ public final class LoadMeter {
         end(next);
     }
 
+    /** A worker took a job from its queue. {@link #backlog} counts its arrival. */
+    public void pulled(long nowNanos) {
+        int next = begin(nowNanos);
+        values[RUNNING]++;
+        end(next);
+    }
+
+    /** Sets the number of jobs that wait in a queue, and adds those that arrived since the last call. */
+    public void backlog(long nowNanos, int waiting, long arrived) {
+        int next = begin(nowNanos);
+        values[QUEUED] = waiting;
+        values[ARRIVALS] += arrived;
+        end(next);
+    }
+
     /** A running request ended without an answer of user code. */
     public void failed(long nowNanos) {
         int next = begin(nowNanos);

@@ -307,6 +307,45 @@ public sealed interface ControllerCommand {
     record SetReportInterval(Duration interval, boolean dryRun, ActorRef<IntervalAnswer> replyTo)
             implements ControllerCommand, WireMessage {}
 
+    /**
+     * A process offers to read a deployment's backlog; repeated every few seconds. Answered with a {@link BacklogCommand}. The waiting
+     * jobs are in its load report.
+     *
+     * @param scaleTarget whether it has a scale target and not a worker
+     * @param reading the latest one, if it is the reader
+     */
+    record OfferBacklog(
+            DeploymentId deployment,
+            boolean scaleTarget,
+            boolean leaving,
+            BacklogReading reading,
+            ActorRef<BacklogCommand> replyTo)
+            implements ControllerCommand, WireMessage {}
+
+    /**
+     * What a queue or a scale target allows.
+     *
+     * @param problem why it could not be read; if there is one, the rest has no meaning
+     * @param pauseMillis between two changes, unless it is configured
+     * @param size of a scale target, or {@link BacklogCommand#NO_SIZE}
+     * @param allowedSizes ascending; empty for any
+     * @param resizeFailure why the last change of size failed; empty if it did not
+     */
+    record BacklogReading(
+            String problem,
+            int usefulReplicas,
+            long pauseMillis,
+            int size,
+            List<Integer> allowedSizes,
+            String resizeFailure) {
+
+        public static final BacklogReading NONE = failed("the backlog has not been read yet");
+
+        public static BacklogReading failed(String problem) {
+            return new BacklogReading(problem, Integer.MAX_VALUE, 0, BacklogCommand.NO_SIZE, List.of(), "");
+        }
+    }
+
     /** Messages that the controller sends to itself. They never leave the JVM. */
     non-sealed interface Local extends ControllerCommand {}
 }

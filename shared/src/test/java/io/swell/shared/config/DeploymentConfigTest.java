@@ -29,7 +29,8 @@ final class DeploymentConfigTest {
                         Duration.ofSeconds(20),
                         Optional.of(Duration.ofMinutes(1)),
                         RoutingConfig.DEFAULT,
-                        config.autoscaling()));
+                        config.autoscaling(),
+                        true));
     }
 
     @Test
@@ -55,7 +56,8 @@ final class DeploymentConfigTest {
                         Duration.ofSeconds(9),
                         Optional.of(Duration.ofSeconds(10)),
                         RoutingConfig.DEFAULT,
-                        config.autoscaling()));
+                        config.autoscaling(),
+                        true));
         assertThat(config.autoscaling().maxReplicas()).isEqualTo(10);
     }
 

@@ -23,16 +23,26 @@ class DeploymentTextTest {
 
     /** Values other than the default, so that the test finds a key that is missing in the text. */
     private static final Map<String, String> OTHERS = Map.of(
-            "handler", "com.acme.Echo",
-            "handler-config", "{ model { name = \"a.b\", sizes = [1, 2] }, empty = null }",
-            "abandoned-request-timeout", "null",
-            "retries.hedge-after", "p95",
-            "avoid-outliers", "false",
-            "autoscaling.initial-replicas", "2",
-            "autoscaling.aggregation-function", "max",
-            "autoscaling.policy", "panic-window",
+            "handler",
+            "com.acme.Echo",
+            "handler-config",
+            "{ model { name = \"a.b\", sizes = [1, 2] }, empty = null }",
+            "abandoned-request-timeout",
+            "null",
+            "retries.hedge-after",
+            "p95",
+            "avoid-outliers",
+            "false",
+            "hosted",
+            "false",
+            "autoscaling.initial-replicas",
+            "2",
+            "autoscaling.aggregation-function",
+            "max",
+            "autoscaling.policy",
+            "panic-window",
             "autoscaling.schedule",
-                    "{ day { cron = \"0 8 * * *\", duration = 10h, zone = Asia/Tokyo, min-replicas = 4 } }");
+            "{ day { cron = \"0 8 * * *\", duration = 10h, zone = Asia/Tokyo, min-replicas = 4 } }");
 
     @Test
     void everyKeyOfADeploymentIsPartOfItsText() {

@@ -35,6 +35,7 @@ class WireRoundTripTest {
     private static final List<WireMessage> SAMPLES = samples();
 
     private static final List<Class<?>> PROTOCOLS = List.of(
+            BacklogCommand.class,
             ControllerCommand.class,
             DirectoryCommand.class,
             HandleCommand.class,
@@ -118,6 +119,7 @@ class WireRoundTripTest {
 
         assertThat(others)
                 .containsExactlyInAnyOrder(
+                        BacklogCommand.Local.class,
                         ControllerCommand.Local.class,
                         DirectoryCommand.Local.class,
                         HandleCommand.Local.class,
@@ -165,6 +167,9 @@ class WireRoundTripTest {
                                 + "ChangeAnswer[deployment, outcome, version, differences, replacesReplicas, unable, present, objection, storage]",
                         prefix + "ControllerCommand$HandlersChecked[process, problems]",
                         prefix + "ControllerCommand$CanaryCounts[directory, deployment, version, tried, others]",
+                        prefix + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replyTo]",
+                        prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
+                        prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",

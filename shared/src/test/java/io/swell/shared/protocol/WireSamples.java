@@ -127,6 +127,14 @@ final class WireSamples {
                         List.of(new ChangeAnswer.Storage(63, -120, 102_400))),
                 new ControllerCommand.HandlersChecked(PROCESS, Map.of("v1", "", "v2", "it is abstract")),
                 new ControllerCommand.CanaryCounts(directory, ECHO, 4, new Calls(7, 3), Calls.NONE),
+                new ControllerCommand.OfferBacklog(
+                        ECHO,
+                        true,
+                        true,
+                        new ControllerCommand.BacklogReading("away", 8, 90_000, 4, List.of(1, 2, 4), "refused"),
+                        directory.unsafeUpcast()),
+                new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16),
+                new BacklogCommand.StandBy(TERM),
                 new DirectoryCommand.TryReplicas(
                         TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica)), controller),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),

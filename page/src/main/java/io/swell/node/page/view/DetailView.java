@@ -38,6 +38,10 @@ public record DetailView(
         public static Settings of(DeploymentConfig config) {
             AutoscalingConfig autoscaling = config.autoscaling();
             Map<String, String> values = new LinkedHashMap<>();
+            autoscaling
+                    .backlog()
+                    .drainWithin()
+                    .ifPresent(time -> values.put("backlog.drain-within", DurationText.of(time)));
             values.put("target-ongoing-requests", number(autoscaling.targetOngoingRequests()));
             values.put("upscale-delay", DurationText.of(autoscaling.upscaleDelay()));
             values.put("downscale-delay", DurationText.of(autoscaling.downscaleDelay()));

@@ -1,0 +1,61 @@
+package io.swell.controller.decision;
+
+import io.swell.shared.config.AutoscalingConfig;
+import java.util.List;
+
+/**
+ * What a deployment's queue or scale target allows, with any policy.
+ *
+ * @param problem why the backlog is not known; empty if it is
+ * @param usefulReplicas more would get no work
+ * @param pauseMicros between two changes, unless it is configured
+ * @param allowedSizes ascending; empty for any
+ * @param warning why a scale target does not get its size; empty if nothing is known against it
+ */
+public record QueueLimits(
+        String problem, int usefulReplicas, long pauseMicros, List<Integer> allowedSizes, String warning) {
+
+    /** For a deployment that is called. */
+    public static final QueueLimits NONE = unknown("");
+
+    /** For a scale target that no process offers. */
+    public static final QueueLimits NO_TARGET =
+            unknown("hosted is false, and no process has offered a target yet (Swell.scale)");
+
+    public static QueueLimits unknown(String problem) {
+        return new QueueLimits(problem, Integer.MAX_VALUE, 0, List.of(), "");
+    }
+
+    /** What an operator should know; empty for nothing. */
+    public String trouble() {
+        return problem.isEmpty() ? warning : problem;
+    }
+
+    /** The wanted number, at most the useful one, rounded up to an allowed size within the bounds. */
+    int fit(int wanted, ReplicaBounds bounds) {
+        int useful = Math.min(wanted, Math.max(1, usefulReplicas));
+        if (allowedSizes.isEmpty()) {
+            return useful;
+        }
+        int bounded = bounds.clamp(useful);
+        int size = allowedSizes.stream()
+                .filter(each -> each >= bounded && each <= bounds.upper())
+                .findFirst()
+                .orElseGet(() -> sizeFor(bounded));
+        return size == bounded ? useful : size; // so that the decision names the bound
+    }
+
+    /** The largest allowed size up to a target, or else the smallest one. Manual orders and budgets may give any target. */
+    public int sizeFor(int target) {
+        return allowedSizes.stream()
+                .reduce((best, next) -> next <= target ? next : best)
+                .orElse(target);
+    }
+
+    long pauseMicros(AutoscalingConfig config) {
+        return config.backlog()
+                .minTimeBetweenChanges()
+                .map(DecisionRules::micros)
+                .orElse(pauseMicros);
+    }
+}

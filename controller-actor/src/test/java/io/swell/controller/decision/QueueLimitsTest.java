@@ -1,0 +1,88 @@
+package io.swell.controller.decision;
+
+import static io.swell.controller.decision.Declared.deployment;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.status.DecisionText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class QueueLimitsTest {
+
+    private static Timeline within(QueueLimits limits) {
+        Timeline timeline =
+                Timeline.of(deployment().bounds(1, 20).initial(4).delays(0, 0).config());
+        timeline.state().limit(limits);
+        return timeline;
+    }
+
+    @Test
+    void keepsReplicasWhileTheBacklogIsUnknown() {
+        within(QueueLimits.unknown("the server is away"))
+                .at(1)
+                .demand(0)
+                .holds(4)
+                .at(2)
+                .demand(100)
+                .holds(4)
+                .says("holds 4: the server is away; replicas are kept");
+    }
+
+    @Test
+    void addsNoReplicasThatWouldGetNoWork() {
+        Timeline timeline = within(new QueueLimits("", 8, 0, List.of(), ""))
+                .at(1)
+                .demand(100)
+                .scalesTo(8);
+
+        assertThat(DecisionText.of(timeline.state().explain()))
+                .contains("50 replicas", "the queue has work for only 8");
+    }
+
+    @Test
+    void pausesAfterEachChange() {
+        within(new QueueLimits("", 100, 60_000_000, List.of(), ""))
+                .at(1)
+                .demand(12)
+                .scalesTo(6)
+                .at(60)
+                .demand(20)
+                .holds(6, DecisionReason.WAITS_BETWEEN_CHANGES)
+                .at(61)
+                .demand(20)
+                .scalesTo(10)
+                .at(120)
+                .demand(2)
+                .holds(10)
+                .at(121)
+                .demand(2)
+                .scalesTo(1);
+    }
+
+    @Test
+    void roundsUpToAnAllowedSizeWithinTheBounds() {
+        within(new QueueLimits("", 100, 0, List.of(2, 4, 8, 16, 32), ""))
+                .at(1)
+                .demand(6)
+                .holds(4)
+                .at(2)
+                .demand(10)
+                .scalesTo(8)
+                .at(3)
+                .demand(100)
+                .scalesTo(16)
+                .at(4)
+                .demand(0)
+                .scalesTo(2);
+    }
+
+    @Test
+    void distrustsTheLoadForALookBackPeriodAfterTheQueueWasAway() {
+        DeploymentScaler scaler =
+                within(QueueLimits.unknown("away")).at(10).demand(0).holds(4).state();
+        scaler.limit(QueueLimits.NONE);
+
+        assertThat(scaler.knewBacklogForLookBack(39_000_000)).isFalse();
+        assertThat(scaler.knewBacklogForLookBack(40_000_000)).isTrue();
+    }
+}

@@ -1,0 +1,193 @@
+package io.swell.node.workers;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import io.swell.replica.running.Failures;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.BacklogCommand;
+import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
+import io.swell.shared.protocol.BacklogCommand.StandBy;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.BacklogReading;
+import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
+import io.swell.shared.protocol.Term;
+import io.swell.worker.Backlog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Offers the controller to read one deployment's backlog. In the process that the controller names, it reads every second, counts
+ * the waiting jobs as queued requests, and resizes the scale target if there is one.
+ */
+final class BacklogActor extends AbstractBehavior<BacklogCommand> {
+
+    /** What is read, and where the result goes. */
+    record Setup(
+            DeploymentId deployment,
+            BacklogSource source,
+            Optional<TargetResizer> target,
+            JobMeter meter,
+            ActorRef<ControllerCommand> controller) {}
+
+    enum Signal implements BacklogCommand.Local {
+        TICK,
+        LEAVE
+    }
+
+    private record ReadEnded(long waiting, BacklogReading reading) implements BacklogCommand.Local {}
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final long READ_TIMEOUT_SECONDS = 10;
+
+    private final Setup setup;
+    private final Executor blocking;
+    /** The latest call of the source. The next one follows it, so that code that blocks takes one thread only. */
+    private CompletableFuture<?> lastCall = completedFuture(null);
+
+    private Term term = Term.NONE;
+    /** Null while it stands by. */
+    private @Nullable ReadBacklog order;
+
+    private BacklogReading reading = BacklogReading.NONE;
+    private JobArrivals arrivals = new JobArrivals(false);
+    private boolean isReading;
+    private boolean isLeaving;
+
+    static Behavior<BacklogCommand> create(Setup setup) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(Signal.TICK, INTERVAL);
+            return new BacklogActor(context, setup);
+        }));
+    }
+
+    private BacklogActor(ActorContext<BacklogCommand> context, Setup setup) {
+        super(context);
+        this.setup = setup;
+        this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    }
+
+    @Override
+    public Receive<BacklogCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(ReadBacklog.class, next -> !next.term().isBefore(term), this::onReadBacklog)
+                .onMessage(StandBy.class, next -> !next.term().isBefore(term), next -> standBy(next.term()))
+                .onMessage(ReadEnded.class, this::onReadEnded)
+                .onMessageEquals(Signal.TICK, this::onTick)
+                .onMessageEquals(Signal.LEAVE, this::onLeave)
+                .onMessage(BacklogCommand.class, outdated -> this)
+                .onSignal(PostStop.class, signal -> standBy(term))
+                .build();
+    }
+
+    private Behavior<BacklogCommand> onTick() {
+        if (order != null && !isReading && lastCall.isDone()) {
+            read(order.handlerConfig());
+        }
+        return offer();
+    }
+
+    private Behavior<BacklogCommand> onLeave() {
+        isLeaving = true;
+        return offer();
+    }
+
+    private Behavior<BacklogCommand> offer() {
+        setup.controller()
+                .tell(new OfferBacklog(
+                        setup.deployment(),
+                        setup.target().isPresent(),
+                        isLeaving,
+                        reading,
+                        getContext().getSelf()));
+        return this;
+    }
+
+    private Behavior<BacklogCommand> onReadBacklog(ReadBacklog next) {
+        if (order == null || !next.term().equals(term)) {
+            arrivals = new JobArrivals(next.takesOver() || order != null);
+        }
+        order = next;
+        term = next.term();
+        if (next.size() != BacklogCommand.NO_SIZE) {
+            setup.target().ifPresent(target -> target.resize(next.size()));
+        }
+        return this;
+    }
+
+    private Behavior<BacklogCommand> standBy(Term newest) {
+        term = newest;
+        if (order != null) {
+            order = null;
+            reading = BacklogReading.NONE;
+            setup.meter().backlog(0, 0);
+            lastCall = lastCall.thenRunAsync(setup.source()::close, blocking);
+        }
+        return this;
+    }
+
+    private void read(String handlerConfig) {
+        CompletableFuture<CompletionStage<ReadEnded>> call = CompletableFuture.supplyAsync(
+                () -> UserCalls.call(() -> setup.source().read(handlerConfig)).thenCompose(this::withLimits), blocking);
+        isReading = true;
+        lastCall = call;
+        getContext()
+                .pipeToSelf(
+                        call.thenCompose(stage -> stage)
+                                .completeOnTimeout(
+                                        failed("no answer within " + READ_TIMEOUT_SECONDS + " s"),
+                                        READ_TIMEOUT_SECONDS,
+                                        TimeUnit.SECONDS),
+                        (ended, failure) -> failure == null ? ended : failed(Failures.rootCause(failure)));
+    }
+
+    private CompletionStage<ReadEnded> withLimits(Backlog backlog) {
+        BacklogReading ofQueue = new BacklogReading(
+                "",
+                backlog.usefulReplicas(),
+                backlog.minTimeBetweenChanges().toMillis(),
+                BacklogCommand.NO_SIZE,
+                List.of(),
+                "");
+        return setup.target()
+                .map(TargetResizer::read)
+                .orElse(completedFuture(ofQueue))
+                .thenApply(read -> new ReadEnded(backlog.waiting(), read));
+    }
+
+    private ReadEnded failed(String cause) {
+        String what = setup.target().isPresent() ? "the backlog or the size" : "the backlog";
+        return new ReadEnded(0, BacklogReading.failed(what + " cannot be read (" + cause + ")"));
+    }
+
+    /** After a failure the last backlog still counts. */
+    private Behavior<BacklogCommand> onReadEnded(ReadEnded ended) {
+        isReading = false;
+        if (order == null) {
+            return this;
+        }
+        boolean isNews = !ended.reading().equals(reading);
+        reading = ended.reading();
+        if (reading.problem().isEmpty()) {
+            // Swell does not see a scale target begin its work, so its arrivals are not known.
+            setup.meter()
+                    .backlog(
+                            ended.waiting(),
+                            setup.target().isPresent() ? 0 : arrivals.next(ended.waiting(), order.begun()));
+        }
+        return isNews ? offer() : this;
+    }
+}

@@ -1,0 +1,15 @@
+package io.swell.node.workers;
+
+import io.swell.worker.Backlog;
+import java.util.concurrent.CompletionStage;
+
+/** Where a deployment's backlog is read. Methods are called one at a time, and may block. */
+@FunctionalInterface
+interface BacklogSource {
+
+    /** Reads the backlog, given the deployment's present {@code handler-config}. */
+    CompletionStage<Backlog> read(String handlerConfig) throws Exception;
+
+    /** Frees connections until the next reading. */
+    default void close() {}
+}

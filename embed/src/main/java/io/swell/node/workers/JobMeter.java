@@ -1,0 +1,37 @@
+package io.swell.node.workers;
+
+import io.swell.shared.load.LoadMeter;
+
+/** Counts the jobs of one deployment in this process. Its replicas and the backlog's reader take turns as the meter's one writer. */
+final class JobMeter {
+
+    /** A larger backlog counts as this many jobs: the meter's integral holds 100 days of them. */
+    private static final int MOST_WAITING = 1_000_000;
+
+    private final LoadMeter meter;
+    private final Runnable reportSoon;
+
+    JobMeter(LoadMeter meter, Runnable reportSoon) {
+        this.meter = meter;
+        this.reportSoon = reportSoon;
+    }
+
+    synchronized void begun() {
+        meter.pulled(System.nanoTime());
+    }
+
+    synchronized void ended(boolean succeeded) {
+        if (succeeded) {
+            meter.completed(System.nanoTime());
+        } else {
+            meter.failed(System.nanoTime());
+        }
+    }
+
+    synchronized void backlog(long waiting, long arrived) {
+        meter.backlog(System.nanoTime(), (int) Math.min(waiting, MOST_WAITING), arrived);
+        if (waiting > 0) {
+            reportSoon.run();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.swell.node.workers;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import akka.actor.typed.Props;
+import io.swell.handle.reports.MetricsPusherActor;
+import io.swell.replica.RequestHandlerFactory;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.HandleId;
+import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.BacklogCommand;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.PusherCommand;
+import io.swell.worker.Backlog;
+import io.swell.worker.QueueWorker;
+import io.swell.worker.ScaleTarget;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+
+/** The workers and scale targets of one process. Thread-safe. */
+public final class QueueWorkers implements Extension {
+
+    private static final ExtensionId<QueueWorkers> ID = new ExtensionId<>() {
+        @Override
+        public QueueWorkers createExtension(ActorSystem<?> system) {
+            return new QueueWorkers(system);
+        }
+    };
+
+    /** Handles are numbered from 1 upwards. */
+    private static final long METER_NUMBER = Long.MAX_VALUE;
+
+    private record Links(ActorRef<ControllerCommand> controller, ActorRef<PusherCommand> pusher) {}
+
+    private final ActorSystem<?> system;
+    /** Workers are registered before Swell starts, since replicas may be ordered as soon as it runs. */
+    private final CompletionStage<Links> connected = new CompletableFuture<>();
+
+    private final Set<DeploymentId> registered = new HashSet<>();
+    private final List<ActorRef<BacklogCommand>> readers = new CopyOnWriteArrayList<>();
+    private final Set<ActorRef<JobLoop.Command>> loops = ConcurrentHashMap.newKeySet();
+    private boolean isLeaving;
+
+    private QueueWorkers(ActorSystem<?> system) {
+        this.system = system;
+    }
+
+    public static QueueWorkers get(ActorSystem<?> system) {
+        return system.registerExtension(ID);
+    }
+
+    /** Swell has started in this process. */
+    public void connect(ActorRef<ControllerCommand> controller, ActorRef<PusherCommand> pusher) {
+        connected.toCompletableFuture().complete(new Links(controller, pusher));
+    }
+
+    /** Registers a worker, and returns the factory for its replicas. */
+    public RequestHandlerFactory worker(DeploymentId deployment, QueueWorker.Factory factory) {
+        JobMeter meter = register(deployment, new WorkerBacklog(deployment, factory, system), Optional.empty());
+        return replica -> new WorkerHandler(
+                requireNonNull(factory.create(replica), "null was created instead of a worker"), replica, meter, this);
+    }
+
+    /** Registers a scale target. */
+    public void target(DeploymentId deployment, ScaleTarget target, Callable<Backlog> backlog) {
+        Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        register(
+                deployment,
+                config -> completedFuture(backlog.call()),
+                Optional.of(new TargetResizer(target, blocking, System::nanoTime)));
+    }
+
+    private synchronized JobMeter register(
+            DeploymentId deployment, BacklogSource source, Optional<TargetResizer> target) {
+        if (!registered.add(deployment)) {
+            throw new IllegalArgumentException(deployment + " already has a worker or scale target in this process");
+        }
+        LoadMeter load = new LoadMeter(System.nanoTime());
+        JobMeter meter = new JobMeter(
+                load,
+                () -> connected.thenAccept(
+                        links -> links.pusher().tell(new MetricsPusherActor.NoteUrgency(deployment))));
+        connected.thenAccept(links -> {
+            links.pusher().tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), load));
+            BacklogActor.Setup setup = new BacklogActor.Setup(deployment, source, target, meter, links.controller());
+            readers.add(system.systemActorOf(BacklogActor.create(setup), "swell-backlog-" + deployment, Props.empty()));
+        });
+        return meter;
+    }
+
+    synchronized void track(ActorRef<JobLoop.Command> loop, CompletionStage<Void> stopped) {
+        loops.add(loop);
+        stopped.thenRun(() -> loops.remove(loop));
+        if (isLeaving) {
+            loop.tell(JobLoop.Signal.LEAVE);
+        }
+    }
+
+    /** The process ends: its workers take no more jobs, and other processes read the backlogs. */
+    public synchronized void leave() {
+        if (!isLeaving) {
+            isLeaving = true;
+            readers.forEach(reader -> reader.tell(BacklogActor.Signal.LEAVE));
+            loops.forEach(loop -> loop.tell(JobLoop.Signal.LEAVE));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs the jobs of workers, reads backlogs and resizes scale targets. */
+@NullMarked
+package io.swell.node.workers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package io.swell.worker;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestContext;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * User code of a deployment whose replicas take jobs from a queue. Each replica has its own instance. One more instance in the
+ * cluster is never started and only answers {@link #backlog}, so expensive preparations belong in {@link #start}.
+ *
+ * <p>Methods of an instance are called one at a time and should not block; {@link #of} adapts code that does.
+ *
+ * @param <J> class of the jobs
+ */
+public interface QueueWorker<J> {
+
+    /** Creates the instances of a worker. */
+    @FunctionalInterface
+    interface Factory {
+        QueueWorker<?> create(ReplicaContext replica) throws Exception;
+    }
+
+    /** Does one job, and may block. It is interrupted if its node ends before the job does. */
+    @FunctionalInterface
+    interface Task<J> {
+        void run(J job) throws Exception;
+    }
+
+    /** A worker that runs the task for each job of the queue, up to {@code max-ongoing-requests} at a time, and closes the queue. */
+    static <J> QueueWorker<J> of(JobQueue<J> queue, Task<J> task) {
+        return new BlockingWorker<>(queue, task);
+    }
+
+    /** Called once, before the first poll. If it fails, the replica cannot start. */
+    default CompletionStage<Void> start(ReplicaContext replica) throws Exception {
+        return completedFuture(null);
+    }
+
+    /** Called every second, also at zero replicas. While it fails or takes more than 10 s, the number of replicas stays. */
+    CompletionStage<Backlog> backlog() throws Exception;
+
+    /** Takes up to {@code free} jobs, or none. The stage must complete, also if the server is away: the next poll waits for it. */
+    CompletionStage<List<J>> poll(int free) throws Exception;
+
+    /**
+     * Does a job and acknowledges it. The job has a slot until the stage completes; a failure is logged and counted.
+     *
+     * @param context is abandoned if the node ends before the job does
+     */
+    CompletionStage<Void> work(J job, RequestContext context) throws Exception;
+
+    /** Returns an abandoned job to the queue. By default that is left to the queue's own timeout. */
+    default CompletionStage<Void> release(J job) throws Exception {
+        return completedFuture(null);
+    }
+
+    /** Called once, last, also for an instance that was not started. */
+    default CompletionStage<Void> stop() throws Exception {
+        return completedFuture(null);
+    }
+}

@@ -1,0 +1,24 @@
+package io.swell.shared.protocol;
+
+/** Everything a {@code BacklogActor} accepts. It receives messages only in answer to its own, so older nodes never get one. */
+public sealed interface BacklogCommand {
+
+    /** In place of a size that is not known, or not to be changed. */
+    int NO_SIZE = -1;
+
+    /**
+     * This process reads the deployment's backlog until further notice.
+     *
+     * @param begun jobs that run or have ended, as this controller counted them
+     * @param takesOver whether an earlier reader has counted the waiting jobs as arrivals
+     * @param size that the scale target must get, or {@link #NO_SIZE}
+     */
+    record ReadBacklog(Term term, String handlerConfig, long begun, boolean takesOver, int size)
+            implements BacklogCommand, WireMessage {}
+
+    /** This process does not read the backlog. */
+    record StandBy(Term term) implements BacklogCommand, WireMessage {}
+
+    /** Messages that never leave the JVM. */
+    non-sealed interface Local extends BacklogCommand {}
+}

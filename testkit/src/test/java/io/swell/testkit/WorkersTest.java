@@ -1,0 +1,219 @@
+package io.swell.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.worker.Backlog;
+import io.swell.worker.JobQueue;
+import io.swell.worker.QueueWorker;
+import io.swell.worker.ScaleTarget;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+/** Workers and scale targets on a real node. Each test has a deployment of its own. */
+class WorkersTest {
+
+    private static final Config CONFIG = ConfigFactory.parseString(
+                    """
+            quick {
+              max-ongoing-requests = 2
+              graceful-shutdown-timeout = 10ms
+              autoscaling {
+                min-replicas = 0, max-replicas = 8, look-back-period = 500ms, upscale-delay = 0, downscale-delay = 0
+                backlog { drain-within = 1s, min-time-between-changes = 0 }
+              }
+            }
+            swell.metrics-pusher.interval = 200ms
+            swell.deployments {
+              busy = ${quick}
+              away = ${quick}
+              pool = ${quick} { hosted = false }
+              watched = ${quick} { hosted = false, autoscaling.recommend-only = true }
+            }
+            """)
+            .resolve();
+
+    /** Its jobs run until the gate opens; negative ones fail. */
+    private static final class MemoryQueue implements JobQueue<Integer> {
+        final BlockingQueue<Integer> waiting = new LinkedBlockingQueue<>();
+        final List<String> events = new CopyOnWriteArrayList<>();
+        final CountDownLatch gate = new CountDownLatch(1);
+        final AtomicInteger renewals = new AtomicInteger();
+        volatile boolean isAway;
+
+        QueueWorker<Integer> worker() {
+            return QueueWorker.of(this, job -> {
+                if (job < 0) {
+                    throw new IOException("no image");
+                }
+                events.add("begun " + job);
+                try {
+                    gate.await();
+                } catch (InterruptedException e) {
+                    events.add("interrupted " + job);
+                    throw e;
+                }
+            });
+        }
+
+        private void connect() throws IOException {
+            if (isAway) {
+                throw new IOException("connection refused");
+            }
+        }
+
+        @Override
+        public Backlog backlog() throws IOException {
+            connect();
+            return Backlog.of(waiting.size());
+        }
+
+        @Override
+        public List<Integer> take(int most) throws IOException {
+            connect();
+            List<Integer> taken = new ArrayList<>();
+            waiting.drainTo(taken, most);
+            return taken;
+        }
+
+        @Override
+        public void renew(List<Integer> running) {
+            renewals.incrementAndGet();
+        }
+
+        @Override
+        public void done(Integer job) throws IOException {
+            connect();
+            events.add("done " + job);
+        }
+
+        @Override
+        public void failed(Integer job, Throwable cause) {
+            events.add("failed: " + cause.getMessage());
+        }
+
+        @Override
+        public void release(Integer job) {
+            events.add("released " + job);
+        }
+    }
+
+    private static final MemoryQueue BUSY = new MemoryQueue();
+    private static final MemoryQueue AWAY = new MemoryQueue();
+    private static final SwellTestKit KIT = SwellTestKit.start(
+            CONFIG, node -> node.worker("busy", replica -> BUSY.worker()).worker("away", replica -> AWAY.worker()));
+
+    @AfterAll
+    static void stop() {
+        KIT.close();
+    }
+
+    @Test
+    void aBusyWorkerThatIsRemovedFinishesItsJob() {
+        BUSY.waiting.add(1);
+        eventually().until(() -> BUSY.events.contains("begun 1"));
+
+        eventually()
+                .until(() -> KIT.swell()
+                                .orders()
+                                .scale("busy", 0, Optional.empty())
+                                .toCompletableFuture()
+                                .join()
+                        == 0);
+        awaitStatus("busy", status -> status.running() == 0 && status.draining() == 1);
+        int renewals = BUSY.renewals.get();
+        eventually().until(() -> BUSY.renewals.get() >= renewals + 2); // far beyond graceful-shutdown-timeout
+        BUSY.gate.countDown();
+
+        awaitStatus("busy", status -> status.draining() == 0 && status.ongoing() == 0);
+        assertThat(BUSY.events).containsExactly("begun 1", "done 1");
+    }
+
+    @Test
+    void saysWhyWhileTheQueueIsAwayAndGoesOnAfterwards() {
+        AWAY.waiting.add(1);
+        eventually().until(() -> AWAY.events.contains("begun 1"));
+
+        AWAY.isAway = true;
+        AWAY.gate.countDown();
+        AWAY.waiting.add(-1);
+        awaitStatus(
+                "away",
+                status -> status.degraded()
+                        && status.reason()
+                                .endsWith(
+                                        "the backlog cannot be read (IOException: connection refused); replicas are kept"));
+
+        AWAY.isAway = false;
+        eventually().untilAsserted(() -> assertThat(AWAY.events)
+                .containsExactlyInAnyOrder("begun 1", "done 1", "failed: no image"));
+        awaitStatus("away", status -> status.target() == 0 && !status.degraded());
+    }
+
+    @Test
+    void aJobThatOutlastsItsNodeGoesBackToTheQueue() {
+        MemoryQueue queue = new MemoryQueue();
+        queue.waiting.add(1);
+        try (SwellTestKit kit = SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> queue.worker()))) {
+            eventually().until(() -> queue.events.contains("begun 1"));
+
+            kit.swell().leave(Duration.ofMinutes(1));
+
+            eventually().untilAsserted(() -> assertThat(queue.events)
+                    .containsExactlyInAnyOrder("begun 1", "interrupted 1", "released 1"));
+        }
+    }
+
+    @Test
+    void resizesATargetAndStartsNoReplicas() {
+        awaitStatus("pool", status -> status.detail().contains("no process has offered a target"));
+        AtomicInteger size = new AtomicInteger(1);
+        KIT.swell().scale("pool", ScaleTarget.of(size::get, size::set, 1, 2, 4, 8), () -> 6);
+
+        awaitStatus(
+                "pool",
+                status -> size.get() == 4
+                        && status.running() == 4
+                        && status.hosts().isEmpty()
+                        && status.reason().contains("rounded to the allowed size 4"));
+    }
+
+    @Test
+    void leavesATargetAloneThatOnlyGetsRecommendations() {
+        List<Integer> ordered = new CopyOnWriteArrayList<>();
+        KIT.swell().scale("watched", ScaleTarget.of(() -> 3, ordered::add), () -> 12);
+
+        awaitStatus("watched", status -> status.reason()
+                .startsWith("holds 3: recommend-only is on; otherwise it would hold 6"));
+        assertThat(ordered).isEmpty();
+    }
+
+    private static void awaitStatus(String name, Predicate<DeploymentStatus> wanted) {
+        eventually().untilAsserted(() -> assertThat(KIT.swell()
+                        .status(Duration.ofSeconds(2))
+                        .toCompletableFuture()
+                        .join()
+                        .deployments())
+                .filteredOn(status -> status.deployment().name().equals(name))
+                .anyMatch(wanted));
+    }
+
+    private static ConditionFactory eventually() {
+        return await().atMost(Duration.ofMinutes(2)).pollInSameThread().ignoreExceptions();
+    }
+}
