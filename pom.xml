@@ -25,6 +25,10 @@
     <module>testkit</module>
     <module>page</module>
     <module>prometheus</module>
+    <module>workers/postgres</module>
+    <module>workers/redis</module>
+    <module>workers/kafka</module>
+    <module>workers/sharding</module>
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>
@@ -43,6 +47,9 @@
     <lz4.version>1.14.1</lz4.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>
+    <postgresql.version>42.7.8</postgresql.version>
+    <jedis.version>6.2.0</jedis.version>
+    <kafka.version>4.1.1</kafka.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

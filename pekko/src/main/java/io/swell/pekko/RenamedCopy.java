@@ -26,6 +26,9 @@ public final class RenamedCopy {
     /** Licences, reasons and measurements, which would be untrue with other names. */
     private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/(adr/.*|pekko\\.md|performance\\.md)");
 
+    /** Modules that the copy lacks: this one, and one that needs a command which Pekko 1.x does not have. */
+    private static final List<String> NOT_PORTED = List.of("pekko", "workers/sharding");
+
     /** Files below it are appended to those with the same path in the copy. */
     private static final String ADDED = "pekko/added/";
 
@@ -71,8 +74,10 @@ public final class RenamedCopy {
                 added.put(name.substring(ADDED.length()), content);
             } else if (isBinary || AS_THEY_ARE.matcher(name).matches()) {
                 contents.put(name, content);
-            } else if (!name.startsWith("pekko/")) {
-                contents.put(rules.apply(name), rules.apply(content).replace("<module>pekko</module>", ""));
+            } else if (NOT_PORTED.stream().noneMatch(module -> name.startsWith(module + "/"))) {
+                contents.put(
+                        rules.apply(name),
+                        rules.apply(content).replaceAll("<module>(" + String.join("|", NOT_PORTED) + ")</module>", ""));
             }
         }
         added.forEach((name, content) -> contents.merge(name, content, String::concat));
