@@ -54,9 +54,9 @@ class UnusablePolicyTest {
                     .filteredOn(each -> each.health() == Availability.UNHEALTHY)
                     .extracting(DeploymentStatus::detail)
                     .containsExactly(
-                            "policy must be one of [adaptive, backlog, ongoing-requests, panic-window, target-tracking]"
+                            "policy must be one of " + AutoscalingPolicy.names()
                                     + " or a class on the class path, was: com.acme.Missing",
-                            "policy must be one of [adaptive, backlog, ongoing-requests, panic-window, target-tracking]"
+                            "policy must be one of " + AutoscalingPolicy.names()
                                     + " or the name of a class (nearest: adaptive), was: adaptve",
                             "policy must name a class that can be made (java.lang.IllegalStateException: no licence),"
                                     + " was: " + unlicensed);

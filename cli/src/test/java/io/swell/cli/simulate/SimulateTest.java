@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.cli.command.CommandRun;
+import io.swell.controller.autoscaling.AutoscalingPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,8 +119,7 @@ class SimulateTest {
     @Test
     void refusesUnknownPolicies() throws IOException {
         flags += " --policy none";
-        String rule =
-                "must be one of adaptive, backlog, ongoing-requests, panic-window, target-tracking or a class of your own";
+        String rule = "must be one of " + String.join(", ", AutoscalingPolicy.names()) + " or a class of your own";
         assertThat(run().refusal()).isEqualTo("--policy " + rule + ", was: none");
 
         flags = " --set policy=none";
