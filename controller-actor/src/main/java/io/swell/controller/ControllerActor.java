@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.actor.typed.receptionist.Receptionist;
 import io.swell.controller.ClusterWatch.HostsFound;
 import io.swell.controller.ClusterWatch.ProcessGone;
 import io.swell.controller.ClusterWatch.ProcessJoined;
@@ -35,6 +36,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
+import io.swell.shared.protocol.ControllerCommand.FindRemoved;
 import io.swell.shared.protocol.ControllerCommand.GetConfiguration;
 import io.swell.shared.protocol.ControllerCommand.GetDeployment;
 import io.swell.shared.protocol.ControllerCommand.GetHosts;
@@ -50,6 +52,7 @@ import io.swell.shared.protocol.ControllerCommand.ScaleByHand;
 import io.swell.shared.protocol.ControllerCommand.SetReportInterval;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
 import io.swell.shared.protocol.OrderAnswer;
+import io.swell.shared.protocol.ServiceKeys;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
@@ -194,6 +197,10 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         trials.update();
         arm(nowMicros);
         LocalController.get(context.getSystem()).begins(context.getSelf());
+        context.getSystem()
+                .receptionist()
+                .tell(Receptionist.register(
+                        ServiceKeys.FIND_REMOVED, context.getSelf().narrow()));
         ControllerLog.began(context.getLog(), term);
     }
 
@@ -225,6 +232,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(GetDeployment.class, this::onGetDeployment)
                 .onMessage(GetMetrics.class, this::onGetMetrics)
                 .onMessage(GetConfiguration.class, this::onGetConfiguration)
+                .onMessage(FindRemoved.class, this::onFindRemoved)
                 .onMessage(GetHosts.class, this::onGetHosts)
                 .onMessage(PauseScaling.class, order -> onOrder(OperatorOrder.of(order), order.replyTo()))
                 .onMessage(ResumeScaling.class, order -> onOrder(OperatorOrder.of(order), order.replyTo()))
@@ -326,6 +334,10 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onGetConfiguration(GetConfiguration asked) {
         return answer(asked.replyTo(), state.status().configuration(asked.deployment()));
+    }
+
+    private Behavior<ControllerCommand> onFindRemoved(FindRemoved asked) {
+        return answer(asked.replyTo(), state.status().removed(asked.deployments()));
     }
 
     private Behavior<ControllerCommand> onGetHosts(GetHosts asked) {

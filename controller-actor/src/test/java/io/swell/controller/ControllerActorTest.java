@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
@@ -26,6 +27,7 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PackedLoad;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
+import io.swell.shared.protocol.RemovedAnswer;
 import io.swell.shared.protocol.Term;
 import io.swell.testsupport.RoutingUpdates;
 import java.time.Duration;
@@ -61,6 +63,7 @@ class ControllerActorTest {
                         ControllerCommand.GetStatus.class,
                         ControllerCommand.GetDeployment.class,
                         ControllerCommand.GetConfiguration.class,
+                        ControllerCommand.FindRemoved.class,
                         ControllerCommand.GetHosts.class,
                         ControllerCommand.PauseScaling.class,
                         ControllerCommand.ResumeScaling.class,
@@ -70,6 +73,17 @@ class ControllerActorTest {
                         ControllerCommand.SetReportInterval.class,
                         ControllerCommand.CanaryCounts.class,
                         ControllerCommand.Local.class));
+    }
+
+    @Test
+    void namesTheDeploymentsThatDoNotExist() {
+        cluster.expectIntroduction(controller);
+        TestProbe<RemovedAnswer> asker = cluster.kit.createTestProbe();
+        DeploymentId removed = new DeploymentId("removed");
+
+        controller.tell(new ControllerCommand.FindRemoved(List.of(ECHO, removed), asker.getRef()));
+
+        asker.expectMessage(new RemovedAnswer(List.of(removed)));
     }
 
     @Test

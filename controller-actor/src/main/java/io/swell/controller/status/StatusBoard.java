@@ -25,6 +25,7 @@ import io.swell.shared.protocol.DeploymentAnswer;
 import io.swell.shared.protocol.HostsAnswer;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.RemovedAnswer;
 import io.swell.shared.protocol.ReplicaPlace;
 import io.swell.shared.protocol.ReplicaPlace.Located;
 import io.swell.shared.protocol.StatusPage;
@@ -156,6 +157,12 @@ public final class StatusBoard {
     public ConfigurationAnswer configuration(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
         return new ConfigurationAnswer(config == null ? "" : DeploymentText.of(config));
+    }
+
+    /** Those of these deployments that do not exist. */
+    public RemovedAnswer removed(List<DeploymentId> ids) {
+        return new RemovedAnswer(
+                ids.stream().filter(id -> specs.config(id) == null).toList());
     }
 
     /**

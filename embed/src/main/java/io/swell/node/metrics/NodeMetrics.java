@@ -20,10 +20,13 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +61,9 @@ public final class NodeMetrics implements Extension {
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile boolean isCounting;
 
+    /** Deployments that did not exist at the last refresh. */
+    private Set<DeploymentId> removedBefore = Set.of();
+
     private NodeMetrics(ActorSystem<?> system) {
         this.system = system;
         system.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, system.executionContext());
@@ -90,11 +96,33 @@ public final class NodeMetrics implements Extension {
                 .scheduleWithFixedDelay(REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, system.executionContext());
     }
 
+    /** Updates the controller's metrics, and ends those of removed deployments. */
+    public CompletionStage<Done> refresh() {
+        List<DeploymentId> counted = Stream.concat(requests.deployments().stream(), replicas.deployments().stream())
+                .distinct()
+                .toList();
+        return RemovedDeployments.among(counted, system)
+                .thenAccept(removed -> count(() -> forget(removed)))
+                .thenCombine(refreshController(), (forgotten, done) -> done);
+    }
+
+    /** Keeps the metrics for one more refresh, so that their last values are scraped. */
+    private synchronized void forget(Set<DeploymentId> removed) {
+        removed.stream()
+                .filter(removedBefore::contains)
+                .filter(deployment -> !replicas.hasReplicas(deployment))
+                .forEach(deployment -> {
+                    requests.forget(deployment);
+                    replicas.forget(deployment);
+                });
+        removedBefore = removed;
+    }
+
     /**
      * Updates the controller's metrics. They are hidden if it does not run in this process, or does not answer in
      * time.
      */
-    public CompletionStage<Done> refresh() {
+    private CompletionStage<Done> refreshController() {
         return LocalController.get(system)
                 .running()
                 .map(controller -> AskPattern.<ControllerCommand, ClusterMetrics>ask(

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Replicas of this process, by deployment: how many, for how long, and how long they work on requests. */
 final class ReplicaMeters implements ReplicaListener {
@@ -112,15 +113,29 @@ final class ReplicaMeters implements ReplicaListener {
         }
     }
 
-    /** Removes the metrics of deployments that had no replica here since the last call: they may have been removed. */
+    synchronized List<DeploymentId> deployments() {
+        return List.copyOf(held.keySet());
+    }
+
+    synchronized boolean hasReplicas(DeploymentId deployment) {
+        Held its = held.get(deployment);
+        return its != null && Stream.of(State.values()).anyMatch(state -> its.count(state) > 0);
+    }
+
+    /** Removes the metrics of a deployment, unless it has a replica here. */
+    synchronized void forget(DeploymentId deployment) {
+        if (!hasReplicas(deployment)) {
+            Optional.ofNullable(held.remove(deployment)).ifPresent(its -> its.meters.forEach(registry::remove));
+            Optional.ofNullable(services.remove(deployment)).ifPresent(registry::remove);
+        }
+    }
+
+    /** Removes the metrics of deployments that had no replica here since the last call. */
     synchronized void forgetUnused() {
-        held.entrySet().removeIf(entry -> {
-            boolean isUnused = !entry.getValue().wasUsed();
-            if (isUnused) {
-                entry.getValue().meters.forEach(registry::remove);
-                Optional.ofNullable(services.remove(entry.getKey())).ifPresent(registry::remove);
+        Map.copyOf(held).forEach((deployment, its) -> {
+            if (!its.wasUsed()) {
+                forget(deployment);
             }
-            return isUnused;
         });
     }
 

@@ -10,6 +10,7 @@ import io.swell.handle.routing.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -126,7 +127,22 @@ final class RequestMeters {
         Objects.requireNonNull(meters.events().get(event)).increment();
     }
 
-    /** Removes the metrics of deployments without requests since the last call: they may have been removed. */
+    List<DeploymentId> deployments() {
+        return byDeployment.keySet().stream()
+                .filter(name -> !name.equals(UNKNOWN))
+                .map(DeploymentId::new)
+                .toList();
+    }
+
+    void forget(DeploymentId deployment) {
+        // Under the map's lock, or a new request could get meters that are about to be removed.
+        byDeployment.computeIfPresent(deployment.name(), (name, meters) -> {
+            meters.all().forEach(registry::remove);
+            return null;
+        });
+    }
+
+    /** Removes the metrics of deployments without requests since the last call. */
     void forgetUnused() {
         byDeployment.values().removeIf(meters -> {
             boolean isUnused = !meters.isUsed().getAndSet(false);

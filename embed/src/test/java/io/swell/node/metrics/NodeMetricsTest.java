@@ -2,6 +2,7 @@ package io.swell.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
@@ -14,6 +15,8 @@ import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +106,34 @@ class NodeMetricsTest {
                 assertThat(halves.call(number).toCompletableFuture().get(20, TimeUnit.SECONDS))
                         .isEqualTo(number / 2);
             }
+        } finally {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void theMetersOfARemovedDeploymentEndAndThoseOfAnIdleOneStay() throws Exception {
+        ActorSystem<Void> system = system();
+        try {
+            // No replica starts, so only the controller can tell the two apart.
+            Swell.node(system).start();
+            NodeMetrics metrics = NodeMetrics.get(system);
+            metrics.add(registry);
+            for (String name : List.of("removed", "halves")) {
+                metrics.answered(RequestMetersTest.completed(name));
+            }
+
+            answered(metrics.refresh());
+            assertThat(requests("removed", "completed")).as("its last value").isEqualTo(1);
+
+            TestProbe.create(system).awaitAssert(Duration.ofSeconds(60), () -> {
+                answered(metrics.refresh());
+                assertThat(registry.getMeters())
+                        .noneMatch(meter -> "removed".equals(meter.getId().getTag("deployment")));
+                return registry;
+            });
+            assertThat(requests("halves", "completed")).isPositive();
         } finally {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);

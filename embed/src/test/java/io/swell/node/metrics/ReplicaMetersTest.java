@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,28 @@ class ReplicaMetersTest {
 
         now(B, ReplicaPhase.RUNNING);
         assertThat(replicas("running")).isEqualTo(1);
+    }
+
+    @Test
+    void keepsTheMetersOfARemovedDeploymentWhileAReplicaDrains() {
+        now(A, ReplicaPhase.DRAINING);
+        meters.forget(ECHO);
+        assertThat(replicas("draining")).isEqualTo(1);
+
+        meters.changed(A, Optional.empty());
+        meters.forget(ECHO);
+        assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @Test
+    void longJobsFallIntoDifferentBuckets() {
+        for (long minutes : new long[] {2, 4, 8, 13, 18, 29, 40}) {
+            meters.served(ECHO, Duration.ofMinutes(minutes).toNanos());
+        }
+
+        assertThat(registry.get("swell.request.service").timer().takeSnapshot().histogramCounts())
+                .extracting(bucket -> (int) bucket.count())
+                .endsWith(0, 1, 2, 3, 4, 5, 6, 7);
     }
 
     private void now(ReplicaId replica, ReplicaPhase phase) {

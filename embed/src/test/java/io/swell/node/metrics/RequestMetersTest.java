@@ -51,8 +51,12 @@ class RequestMetersTest {
     }
 
     private void call(String deployment) {
-        meters.answered(new AnsweredRequest(
-                new DeploymentId(deployment), true, CallContext.NONE, new Completed("x"), 1_000, 2_000, false));
+        meters.answered(completed(deployment));
+    }
+
+    static AnsweredRequest completed(String deployment) {
+        return new AnsweredRequest(
+                new DeploymentId(deployment), true, CallContext.NONE, new Completed("x"), 1_000, 2_000, false);
     }
 
     private Set<String> deployments() {

@@ -223,6 +223,10 @@ public sealed interface ControllerCommand {
     record GetConfiguration(DeploymentId deployment, ActorRef<ConfigurationAnswer> replyTo)
             implements ControllerCommand, WireMessage {}
 
+    /** Asks which of these deployments do not exist. Only for a controller that is listed under {@link ServiceKeys#FIND_REMOVED}. */
+    record FindRemoved(List<DeploymentId> deployments, ActorRef<RemovedAnswer> replyTo)
+            implements ControllerCommand, WireMessage {}
+
     /**
      * Asks how much room replica hosts have.
      *

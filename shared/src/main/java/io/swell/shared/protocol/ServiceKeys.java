@@ -9,5 +9,9 @@ public final class ServiceKeys {
     public static final ServiceKey<HostCommand> REPLICA_HOST =
             ServiceKey.create(HostCommand.class, "swell-replica-host");
 
+    /** The controller, unless it is of a version that cannot read this question. */
+    public static final ServiceKey<ControllerCommand.FindRemoved> FIND_REMOVED =
+            ServiceKey.create(ControllerCommand.FindRemoved.class, "swell-find-removed");
+
     private ServiceKeys() {}
 }

@@ -103,6 +103,7 @@ class WireRoundTripTest {
         messages.add(IntervalAnswer.class);
         messages.add(DeploymentAnswer.class);
         messages.add(HostsAnswer.class);
+        messages.add(RemovedAnswer.class);
         messages.add(ConfigurationAnswer.class);
         messages.add(HistoryAnswer.class);
         messages.add(NotableRequests.class);
@@ -153,6 +154,8 @@ class WireRoundTripTest {
                         prefix + "ControllerCommand$GetStatus[replyTo, from, decisions]",
                         prefix + "ControllerCommand$GetDeployment[deployment, replyTo]",
                         prefix + "ControllerCommand$GetConfiguration[deployment, replyTo]",
+                        prefix + "ControllerCommand$FindRemoved[deployments, replyTo]",
+                        prefix + "RemovedAnswer[deployments]",
                         prefix + "ControllerCommand$GetHosts[after, replyTo]",
                         prefix + "ControllerCommand$PauseScaling[deployment, duration, replyTo]",
                         prefix + "ControllerCommand$ResumeScaling[deployment, replyTo]",

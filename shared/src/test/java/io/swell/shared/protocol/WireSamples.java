@@ -59,6 +59,7 @@ final class WireSamples {
     private final ActorRef<IntervalAnswer> timer;
     private final ActorRef<HostsAnswer> surveyor;
     private final ActorRef<ConfigurationAnswer> reader;
+    private final ActorRef<RemovedAnswer> meters;
     private final Payload payload;
 
     WireSamples(ActorTestKit kit, Serialization serialization) throws NotSerializableException {
@@ -73,6 +74,7 @@ final class WireSamples {
         operator = kit.createTestProbe(OrderAnswer.class).getRef();
         questioner = kit.createTestProbe(DeploymentAnswer.class).getRef();
         applier = kit.createTestProbe(ChangeAnswer.class).getRef();
+        meters = kit.createTestProbe(RemovedAnswer.class).getRef();
         surveyor = kit.createTestProbe(HostsAnswer.class).getRef();
         reader = kit.createTestProbe(ConfigurationAnswer.class).getRef();
         timer = kit.createTestProbe(IntervalAnswer.class).getRef();
@@ -106,6 +108,8 @@ final class WireSamples {
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),
                 new ControllerCommand.GetConfiguration(ECHO, reader),
+                new ControllerCommand.FindRemoved(List.of(ECHO), meters),
+                new RemovedAnswer(List.of(ECHO)),
                 new ControllerCommand.GetHosts("10.0.0.1:25520", surveyor),
                 new ControllerCommand.PauseScaling(ECHO, Duration.ZERO, operator),
                 new ControllerCommand.ResumeScaling(ECHO, operator),
