@@ -33,7 +33,7 @@ final class RenameRules {
                 .collect(Collectors.joining("|"));
         rules = List.of(
                 // Swell's artifacts, jars, archive and image. swell-node is also a file and a name in Kubernetes.
-                new Rule("(<artifactId>|io\\.swell:|<image>|<finalName>)swell\\b", "$1swell-pekko"),
+                new Rule("(<artifactId>|io\\.swell[:/]|<image>|<finalName>)swell\\b", "$1swell-pekko"),
                 new Rule("\\bswell-(" + parts + ")(?=-[*\\d])", "swell-pekko-$1"),
                 new Rule("\\bswell-(?!node)(" + parts + ")(?![-\\w])", "swell-pekko-$1"),
                 new Rule("\\bswell-(?=\\$\\{project\\.version}|VERSION|image\\.tar)", "swell-pekko-"),
