@@ -22,7 +22,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.PayloadFormat;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;

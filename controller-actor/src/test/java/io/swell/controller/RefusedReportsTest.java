@@ -9,11 +9,11 @@ import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DamagedLoad;
-import io.swell.shared.protocol.LoadColumns;
 import io.swell.shared.protocol.MetricsReport;
-import io.swell.shared.protocol.PackedLoad;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

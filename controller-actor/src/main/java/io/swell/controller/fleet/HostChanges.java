@@ -4,7 +4,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
-import io.swell.shared.protocol.ReplicaPlace;
+import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

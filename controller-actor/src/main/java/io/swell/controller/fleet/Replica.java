@@ -5,7 +5,7 @@ import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.protocol.ReplicaPlace;
+import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

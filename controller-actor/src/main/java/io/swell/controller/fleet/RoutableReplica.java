@@ -2,7 +2,7 @@ package io.swell.controller.fleet;
 
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.protocol.ReplicaPlace;
+import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.swell.controller.load.ClusterLoad.ChangeListener;
 import io.swell.controller.load.ClusterLoad.Interest;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.LoadColumns;
+import io.swell.shared.protocol.columns.LoadColumns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;

@@ -2,8 +2,8 @@ package io.swell.controller.load;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.LoadColumns;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.columns.LoadColumns;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import static io.swell.shared.load.LoadCounters.RUNNING;
 import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
 import io.swell.shared.load.LoadCounters;
-import io.swell.shared.protocol.LoadColumns;
+import io.swell.shared.protocol.columns.LoadColumns;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.swell.controller.routes;
 
-import io.swell.shared.protocol.ReplicaPlace.Parent;
-import io.swell.shared.protocol.RoutesPiece;
+import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
+import io.swell.shared.protocol.routes.RoutesPiece;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

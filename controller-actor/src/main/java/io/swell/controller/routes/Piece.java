@@ -2,9 +2,9 @@ package io.swell.controller.routes;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
-import io.swell.shared.protocol.ReplicaPlace.Located;
-import io.swell.shared.protocol.ReplicaPlace.Parent;
-import io.swell.shared.protocol.RoutesPiece;
+import io.swell.shared.protocol.routes.ReplicaPlace.Located;
+import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
+import io.swell.shared.protocol.routes.RoutesPiece;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

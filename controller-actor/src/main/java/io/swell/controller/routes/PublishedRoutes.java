@@ -3,7 +3,7 @@ package io.swell.controller.routes;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
-import io.swell.shared.protocol.ReplicaPlace.Located;
+import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.util.List;
 import java.util.Optional;
 

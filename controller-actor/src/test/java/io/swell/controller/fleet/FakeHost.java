@@ -10,7 +10,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
-import io.swell.shared.protocol.UnheardChanges;
+import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

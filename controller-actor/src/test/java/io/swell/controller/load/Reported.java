@@ -3,10 +3,10 @@ package io.swell.controller.load;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
-import io.swell.shared.protocol.LoadColumns;
 import io.swell.shared.protocol.MetricsReport;
-import io.swell.shared.protocol.PackedLoad;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
 import java.util.ArrayList;
 import java.util.List;
 

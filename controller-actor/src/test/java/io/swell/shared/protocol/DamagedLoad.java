@@ -1,5 +1,7 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.protocol.columns.PackedLoad;
+import io.swell.shared.protocol.columns.Varint;
 import java.nio.ByteBuffer;
 
 /** Load entries as a faulty process might send them. */

@@ -27,7 +27,7 @@ import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.DirectoryCommand.TryReplicas;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.RoutesReader;
+import io.swell.shared.protocol.routes.RoutesReader;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Peer;
 import java.time.Duration;

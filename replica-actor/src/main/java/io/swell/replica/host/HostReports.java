@@ -7,8 +7,8 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.HostReportParts;
-import io.swell.shared.protocol.UnheardChanges;
+import io.swell.shared.protocol.hosts.HostReportParts;
+import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 
 /** Sends the reports of a host: changes at once, and again until the controller has acknowledged them. */

@@ -7,7 +7,7 @@ import io.swell.replica.host.HostedEntry;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
-import io.swell.shared.protocol.PayloadFormat;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

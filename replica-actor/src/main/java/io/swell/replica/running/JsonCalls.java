@@ -7,7 +7,7 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.JsonCall;
-import io.swell.shared.protocol.PayloadJson;
+import io.swell.shared.protocol.payload.PayloadJson;
 import java.io.NotSerializableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -10,6 +10,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.MetricName;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.hosts.HostReportParts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public sealed interface ControllerCommand {
         }
 
         /** The same message with other replicas. */
-        HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
+        public HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
             return new HostReport(
                     process, base, sequence, newPart, newParts, resources, leaving, newReplicas, newRemoved, host);
         }

@@ -2,6 +2,7 @@ package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.columns.PackedLoad;
 
 /**
  * The load of all handles of one process.

@@ -3,6 +3,7 @@ package io.swell.shared.protocol;
 import akka.serialization.Serialization;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.swell.shared.recording;
 
-import io.swell.shared.protocol.Varint;
+import io.swell.shared.protocol.columns.Varint;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.swell.shared.recording;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.WaitHistogram;
-import io.swell.shared.protocol.Varint;
+import io.swell.shared.protocol.columns.Varint;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.swell.shared.report;
 
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.LoadColumns;
 import io.swell.shared.protocol.MetricsReport;
-import io.swell.shared.protocol.PackedLoad;
-import io.swell.shared.protocol.ReportFormat;
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
+import io.swell.shared.protocol.columns.ReportFormat;
 import java.util.ArrayList;
 import java.util.List;
 

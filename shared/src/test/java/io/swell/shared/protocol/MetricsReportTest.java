@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.serialization.SerializationExtension;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.Payload.Encoded;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.time.Instant;

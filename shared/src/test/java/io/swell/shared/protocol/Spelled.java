@@ -10,17 +10,20 @@ import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static io.swell.shared.load.LoadCounters.RUNNING;
 import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
+import io.swell.shared.protocol.routes.RoutesPiece;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.StringJoiner;
 
 /** The complete text of a message, for comparisons: records may hold arrays, which compare by identity. */
-final class Spelled {
+public final class Spelled {
 
     private Spelled() {}
 
-    static String out(Object value) {
+    public static String out(Object value) {
         if (value instanceof Record) {
             StringJoiner parts = new StringJoiner(", ", value.getClass().getSimpleName() + "(", ")");
             for (RecordComponent component : value.getClass().getRecordComponents()) {
@@ -43,7 +46,7 @@ final class Spelled {
         return value.getClass().isArray() ? array(value) : value.toString();
     }
 
-    static String rows(LoadColumns load) {
+    public static String rows(LoadColumns load) {
         StringJoiner columns = new StringJoiner(", ", "LoadColumns(", ")");
         columns.add("deployment=" + array(load.deployment()));
         columns.add("handles=" + array(load.handles()));

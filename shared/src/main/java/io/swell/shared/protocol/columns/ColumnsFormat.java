@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import static io.swell.shared.load.LoadCounters.ARRIVALS;
 import static io.swell.shared.load.LoadCounters.COMPLETIONS;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import io.swell.shared.load.LoadCounters;
 import io.swell.shared.load.LoadSnapshot;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import java.nio.BufferOverflowException;
 import java.nio.BufferUnderflowException;

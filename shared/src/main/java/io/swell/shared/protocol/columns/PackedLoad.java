@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -74,7 +74,7 @@ public final class PackedLoad {
     }
 
     /** The inverse of {@link #write}; reads all remaining bytes. */
-    static PackedLoad read(ByteBuffer in) {
+    public static PackedLoad read(ByteBuffer in) {
         int rows = Varint.readCount(in, "rows");
         if (rows == 0 && in.hasRemaining()) {
             throw new IllegalArgumentException("nothing must follow no rows, were: " + in.remaining() + " bytes");

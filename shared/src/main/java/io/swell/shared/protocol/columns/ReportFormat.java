@@ -1,6 +1,8 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.Term;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -33,7 +35,7 @@ public final class ReportFormat {
         return bytes + load.wireBytes();
     }
 
-    static void write(MetricsReport report, ByteBuffer out) {
+    public static void write(MetricsReport report, ByteBuffer out) {
         writeText(report.process().address(), out);
         out.putLong(report.process().uid());
         Varint.write(report.sequence(), out);
@@ -54,7 +56,7 @@ public final class ReportFormat {
     }
 
     /** Reads all remaining bytes as a report. Its rows are checked when they are unpacked. */
-    static MetricsReport read(ByteBuffer in) {
+    public static MetricsReport read(ByteBuffer in) {
         return new MetricsReport(
                 new ProcessId(readText(in), in.getLong()),
                 Varint.read(in),
@@ -70,13 +72,13 @@ public final class ReportFormat {
                 PackedLoad.read(in));
     }
 
-    static void writeText(String text, ByteBuffer out) {
+    public static void writeText(String text, ByteBuffer out) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         Varint.write(bytes.length, out);
         out.put(bytes);
     }
 
-    static String readText(ByteBuffer in) {
+    public static String readText(ByteBuffer in) {
         byte[] bytes = new byte[Varint.readCount(in, "bytes of a text")];
         in.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.hosts;
 
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.payload;
 
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.payload;
 
 import akka.stream.SinkRef;
 import akka.stream.SourceRef;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.payload;
 
 import akka.actor.AbstractExtensionId;
 import akka.actor.ClassicActorSystemProvider;
@@ -27,7 +27,9 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.typesafe.config.Config;
+import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.Payload.Encoded;
+import io.swell.shared.protocol.WireMessage;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
@@ -53,7 +55,7 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class PayloadFormat implements Extension {
 
     /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
-    static final int IDENTIFIER = 7302;
+    public static final int IDENTIFIER = 7302;
 
     /** Largest value, in bytes, that is checked: larger ones take too long. */
     private static final int LARGEST_READ_AGAIN = 1 << 20;
@@ -164,7 +166,7 @@ public final class PayloadFormat implements Extension {
         }
     }
 
-    Encoded encode(Object value) throws NotSerializableException {
+    public Encoded encode(Object value) throws NotSerializableException {
         Encoded encoded = write(value);
         Kind kind = kindOf(value);
         if (!proven.contains(kind)) {
@@ -204,7 +206,7 @@ public final class PayloadFormat implements Extension {
         });
     }
 
-    Object decode(Encoded encoded) throws NotSerializableException {
+    public Object decode(Encoded encoded) throws NotSerializableException {
         return attempt("read " + encoded.manifest(), () -> {
             if (encoded.serializerId() == IDENTIFIER) {
                 Object value = mapper.readValue(encoded.bytes(), Object.class);

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.routes;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.swell.shared.id.ReplicaId;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.routes;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.swell.shared.config.RoutingConfig;
@@ -6,7 +6,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
-import io.swell.shared.protocol.ReplicaPlace.Located;
+import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.routes;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -12,7 +12,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
-import io.swell.shared.protocol.ReplicaPlace.Located;
+import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +97,7 @@ public final class RoutesPiece {
     }
 
     /** @throws IllegalArgumentException if it is damaged */
-    Content content() {
+    public Content content() {
         try (JsonParser values = CBOR.createParser(cbor)) {
             RoutesColumns columns = CBOR.readValue(values, RoutesColumns.class);
             return new Content(

@@ -1,11 +1,11 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.routes;
 
 import akka.actor.typed.ActorRefResolver;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
-import io.swell.shared.protocol.ReplicaPlace.Parent;
+import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

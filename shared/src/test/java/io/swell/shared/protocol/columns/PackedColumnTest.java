@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,8 +1,9 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.protocol.Spelled;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;

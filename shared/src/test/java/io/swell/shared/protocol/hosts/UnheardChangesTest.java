@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
