@@ -1,8 +1,11 @@
-package io.swell.cli.command;
+package io.swell.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.cli.command.CommandStreams;
+import io.swell.cli.command.ExitCode;
+import io.swell.cli.command.RootCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -7,7 +7,6 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
-import io.swell.cli.command.CommandRun;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;

@@ -2,6 +2,7 @@ package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.cli.CommandRun;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import java.io.File;

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.cli.CommandRun;
 import io.swell.cli.operate.OwnToken;
 import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.Config;
+import io.swell.cli.CommandRun;
 import io.swell.cli.demo.DemoOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

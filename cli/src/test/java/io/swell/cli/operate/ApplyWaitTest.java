@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.swell.cli.command.CommandRun;
+import io.swell.cli.CommandRun;
 import io.swell.node.management.view.ChangeView;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Applied;

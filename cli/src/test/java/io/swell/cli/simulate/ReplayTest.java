@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.cli.command.CommandRun;
+import io.swell.cli.CommandRun;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.simulator.replay.Comparison;

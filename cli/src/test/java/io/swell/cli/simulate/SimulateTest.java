@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.cli.command.CommandRun;
+import io.swell.cli.CommandRun;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

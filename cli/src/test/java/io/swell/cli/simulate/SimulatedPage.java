@@ -1,6 +1,6 @@
 package io.swell.cli.simulate;
 
-import io.swell.cli.command.CommandRun;
+import io.swell.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
