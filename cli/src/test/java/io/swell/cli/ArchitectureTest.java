@@ -135,14 +135,9 @@ class ArchitectureTest {
 
     @Test
     void packagesOfOnePartHaveNoCycles() {
-        String applied = "io.swell.controller.deploy.applied"; // pure, and used by both deploy and saved
         for (String part : new String[] {"controller", "shared", "replica", "node", "cli"}) {
-            check(slices().matching("io.swell." + part + ".(*)..")
-                    .should()
-                    .beFreeOfCycles()
-                    .ignoreDependency(DescribedPredicate.alwaysTrue(), JavaClass.Predicates.resideInAPackage(applied)));
+            check(slices().matching("io.swell." + part + ".(*)..").should().beFreeOfCycles());
         }
-        doesNotDependOn(applied, "io.swell.controller", "io.swell.controller.deploy", "io.swell.controller.saved..");
         check(slices().matching("io.swell.handle.(routing|reports)..").should().beFreeOfCycles());
     }
 
