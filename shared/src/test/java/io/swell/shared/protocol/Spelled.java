@@ -14,6 +14,7 @@ import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import java.lang.reflect.Array;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.StringJoiner;
@@ -72,7 +73,9 @@ public final class Spelled {
 
     private static Object read(RecordComponent component, Object record) {
         try {
-            return component.getAccessor().invoke(record);
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true); // some records are private to their package
+            return accessor.invoke(record);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(component + " cannot be read", e);
         }
