@@ -116,7 +116,7 @@ public final class ControllerFixture implements AutoCloseable {
         return start("");
     }
 
-    /** @param added configuration that earlier controllers of this cluster did not have */
+    /** Starts a controller with configuration that earlier ones of this cluster did not have. */
     public ActorRef<ControllerCommand> start(String added) {
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(added)
                 .withFallback(kit.system().settings().config()));

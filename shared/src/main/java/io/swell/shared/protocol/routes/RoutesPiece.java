@@ -96,7 +96,7 @@ public final class RoutesPiece {
         return cbor.length;
     }
 
-    /** @throws IllegalArgumentException if it is damaged */
+    /** Decodes it, or throws an {@link IllegalArgumentException} if it is damaged. */
     public Content content() {
         try (JsonParser values = CBOR.createParser(cbor)) {
             RoutesColumns columns = CBOR.readValue(values, RoutesColumns.class);
