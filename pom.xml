@@ -246,6 +246,7 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Akka's timeouts of 3 to 10 s are too short on a busy machine. Only failing tests wait this long. -->
           <systemPropertyVariables>
+            <akka.actor.creation-timeout>60s</akka.actor.creation-timeout>
             <akka.logger-startup-timeout>60s</akka.logger-startup-timeout>
             <akka.actor.testkit.typed.single-expect-default>20s</akka.actor.testkit.typed.single-expect-default>
             <akka.actor.testkit.typed.default-timeout>20s</akka.actor.testkit.typed.default-timeout>

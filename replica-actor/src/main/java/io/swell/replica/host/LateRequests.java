@@ -23,7 +23,7 @@ public final class LateRequests {
 
     private LateRequests() {}
 
-    /** @param host parent of the replicas, whose names are {@link #nameOf} */
+    /** For the replicas of this host, whose names are {@link #nameOf} */
     public static Behavior<DeadLetter> create(ActorPath host) {
         return Behaviors.setup(context -> {
             context.getSystem().eventStream().tell(new EventStream.Subscribe<>(DeadLetter.class, context.getSelf()));

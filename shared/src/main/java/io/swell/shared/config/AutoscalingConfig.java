@@ -110,6 +110,46 @@ public record AutoscalingConfig(
         overlays.within(minReplicas, maxReplicas, require).orThrow();
     }
 
+    /** Settings without {@code backlog}, as tests of custom policies create them. */
+    public AutoscalingConfig(
+            int minReplicas,
+            OptionalInt initialReplicas,
+            int maxReplicas,
+            double targetOngoingRequests,
+            Duration lookBackPeriod,
+            Duration upscaleDelay,
+            Duration downscaleDelay,
+            Optional<Duration> downscaleToZeroDelay,
+            double upscalingFactor,
+            double downscalingFactor,
+            AggregationFunction aggregationFunction,
+            String policy,
+            ServiceLevelConfig slo,
+            PanicWindowConfig panicWindow,
+            TargetTrackingConfig targetTracking,
+            OverlayConfig overlays,
+            boolean downscaleToRecentPeak) {
+        this(
+                minReplicas,
+                initialReplicas,
+                maxReplicas,
+                targetOngoingRequests,
+                lookBackPeriod,
+                upscaleDelay,
+                downscaleDelay,
+                downscaleToZeroDelay,
+                upscalingFactor,
+                downscalingFactor,
+                aggregationFunction,
+                policy,
+                slo,
+                panicWindow,
+                targetTracking,
+                overlays,
+                downscaleToRecentPeak,
+                BacklogConfig.DEFAULT);
+    }
+
     /** Requests that wait longer count as late; empty if none are counted. */
     public Optional<Duration> sloWait() {
         return slo.longestWait();
@@ -117,20 +157,26 @@ public record AutoscalingConfig(
 
     /** The same with another policy. */
     public AutoscalingConfig withPolicy(String name) {
-        return with(name, slo, overlays);
+        return with(name, slo, overlays, downscaleToRecentPeak);
     }
 
     /** The same with another promised waiting time. */
     public AutoscalingConfig withSlo(ServiceLevelConfig promise) {
-        return with(policy, promise, overlays);
+        return with(policy, promise, overlays, downscaleToRecentPeak);
     }
 
     /** The same with other overlays. */
     public AutoscalingConfig withOverlays(OverlayConfig others) {
-        return with(policy, slo, others);
+        return with(policy, slo, others, downscaleToRecentPeak);
     }
 
-    private AutoscalingConfig with(String name, ServiceLevelConfig promise, OverlayConfig others) {
+    /** The same with or without {@code downscale-to-recent-peak}. */
+    public AutoscalingConfig withDownscaleToRecentPeak(boolean toRecentPeak) {
+        return with(policy, slo, overlays, toRecentPeak);
+    }
+
+    private AutoscalingConfig with(
+            String name, ServiceLevelConfig promise, OverlayConfig others, boolean toRecentPeak) {
         return new AutoscalingConfig(
                 minReplicas,
                 initialReplicas,
@@ -148,7 +194,7 @@ public record AutoscalingConfig(
                 panicWindow,
                 targetTracking,
                 others,
-                downscaleToRecentPeak,
+                toRecentPeak,
                 backlog);
     }
 
