@@ -72,6 +72,7 @@ class ControllerActorTest {
                         ControllerCommand.HandlersChecked.class,
                         ControllerCommand.SetReportInterval.class,
                         ControllerCommand.CanaryCounts.class,
+                        ControllerCommand.OfferBacklog.class,
                         ControllerCommand.Local.class));
     }
 
