@@ -2,6 +2,7 @@ package io.swell.simulator.replay;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.config.InvalidConfiguration;
@@ -164,8 +165,11 @@ public final class Advisor {
                     "target-ongoing-requests", target.stripTrailingZeros().toPlainString()));
         }
         changes.add(Map.of("max-replicas", String.valueOf(2L * config.maxReplicas())));
-        for (String policy : new TreeSet<>(AutoscalingPolicy.names())) {
-            boolean needsPromise = policy.equals("adaptive") && config.sloWait().isEmpty();
+        var policies = new TreeSet<>(AutoscalingPolicy.names());
+        policies.remove(BacklogConfig.POLICY); // only for workers, and with a time that their owner chooses
+        for (String policy : policies) {
+            boolean needsPromise = policy.equals(AutoscalingConfig.ADAPTIVE)
+                    && config.sloWait().isEmpty();
             changes.add(
                     needsPromise
                             ? Map.of("policy", policy, "slo.wait", DurationText.of(replayer.lateAfter()))
