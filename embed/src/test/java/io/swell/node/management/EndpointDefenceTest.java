@@ -105,7 +105,7 @@ class EndpointDefenceTest {
 
     @Test
     void responsesDoNotNameTheServerSoftware() throws Exception {
-        assertThat(talk("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
+        assertThat(talk("GET /nothing HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
                 .doesNotContainIgnoringCase("akka");
     }
 
