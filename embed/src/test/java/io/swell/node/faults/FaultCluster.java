@@ -81,6 +81,8 @@ final class FaultCluster implements AutoCloseable {
         String config =
                 """
                 akka.remote.artery.canonical { hostname = "%s", port = %d }
+                # Artery quarantines a seed node that starts just as this time ends, and no supervisor restarts it here.
+                akka.remote.artery.advanced.handshake-timeout = 10m
                 akka.cluster { seed-nodes = [%s], roles = [%s] }
                 swell {
                   cluster.state-folder = null
