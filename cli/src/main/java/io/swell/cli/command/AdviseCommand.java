@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,11 +29,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Suggest settings that would have been cheaper, or had fewer late requests.",
             "Replays the last hour of a running cluster, or the load of --replay. Changes nothing."
-        },
-        sortOptions = false)
-final class AdviseCommand implements Callable<Integer> {
-
-    private final CommandStreams streams;
+        })
+final class AdviseCommand extends Subcommand {
 
     @Parameters(paramLabel = "NAME", description = "The deployment.")
     private String name = "";
@@ -56,37 +52,32 @@ final class AdviseCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    AdviseCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() throws NotDone, JsonProcessingException {
         Flags flags = new Flags();
-        flags.deployment(name);
-        Advice advice = load.isEmpty() ? node.connect(flags).advice(new DeploymentId(name)) : ofFiles(flags);
+        DeploymentId deployment = flags.deployment(name);
+        Advice advice = load.isEmpty() ? node.connect(flags).advice(deployment) : ofFiles(flags);
         if (node.json()) {
-            streams.out().println(new JsonMapper().writeValueAsString(advice));
+            streams().out().println(new JsonMapper().writeValueAsString(advice));
         } else {
-            ReplayText.lines(advice).forEach(streams.out()::println);
+            ReplayText.lines(advice).forEach(streams().out()::println);
         }
         return ExitCode.OK;
     }
 
     private Advice ofFiles(Flags flags) {
-        Function<SwellSettings, Replay> files = reading.read(load, flags, streams.err());
+        Function<SwellSettings, Replay> files =
+                reading.read(load, flags, streams().err());
         Optional<Path> config = node.configuration(flags);
         flags.require(!node.hasUrl(), "--url", "must not stand beside --replay, which asks no node", "given");
         flags.check();
         Path file = config.orElseThrow(() -> BadInput.of("--config", "must be given with --replay", null));
-        DeploymentConfig present = CheckedFiles.choose(file, name, streams.err());
-        CheckedFiles.policyProblem(present.autoscaling().policy()).ifPresent(problem -> {
-            throw new BadInput(List.of(CheckedFiles.keyOf(present) + "autoscaling." + problem));
-        });
+        DeploymentConfig present = CheckedFiles.choose(file, name, streams().err());
+        CheckedFiles.requirePolicy(present);
         Replay replay = files.apply(ConfigurationFile.read(file).settings());
         Replayer replayer = replay.of(present);
         if (!node.json()) {
-            streams.out().println(ReplayText.coldStart(replay));
+            streams().out().println(ReplayText.coldStart(replay));
         }
         return new Advisor(replayer).advise();
     }

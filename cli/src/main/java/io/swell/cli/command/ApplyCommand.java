@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,13 +30,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Apply the deployments of a file to a running cluster.",
             "Prints every difference first. Deployments without differences are not touched."
-        },
-        sortOptions = false)
-final class ApplyCommand implements Callable<Integer> {
+        })
+final class ApplyCommand extends Subcommand {
 
     private static final String LAST_HOUR = "last-hour";
-
-    private final CommandStreams streams;
 
     @Parameters(paramLabel = "FILE", description = "File of deployments, or configuration of a node.")
     private Path file = Path.of("");
@@ -84,10 +80,6 @@ final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    ApplyCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() throws NotDone {
         Flags flags = new Flags();
@@ -96,7 +88,8 @@ final class ApplyCommand implements Callable<Integer> {
                 .filter(name -> !name.equals(LAST_HOUR))
                 .map(Path::of)
                 .toList();
-        Function<SwellSettings, Replay> files = reading.read(load, flags, streams.err());
+        Function<SwellSettings, Replay> files =
+                reading.read(load, flags, streams().err());
         Optional<String> reason = why.read(flags);
         flags.require(
                 canaryTime == null || canary != null,
@@ -108,7 +101,8 @@ final class ApplyCommand implements Callable<Integer> {
                         flags.share("--canary", share, 0.5),
                         flags.duration("--for", Objects.requireNonNullElse(canaryTime, "5m"))));
         NodeConnection connection = node.connect(flags);
-        List<DeploymentConfig> deployments = CheckedFiles.deployments(file, streams.err());
+        List<DeploymentConfig> deployments =
+                CheckedFiles.deployments(file, streams().err());
         ConfigurationFile read = ConfigurationFile.read(file);
         Optional<Replay> recorded = load.isEmpty() ? Optional.empty() : Optional.of(files.apply(read.settings()));
         return apply(
@@ -121,8 +115,8 @@ final class ApplyCommand implements Callable<Integer> {
     private int apply(Apply.Request request, NodeConnection connection, Optional<Replay> recorded, Duration limit)
             throws NotDone {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
-        PrintStream text = node.json() ? discarded : streams.out();
-        PrintStream answers = node.json() ? streams.out() : discarded;
+        PrintStream text = node.json() ? discarded : streams().out();
+        PrintStream answers = node.json() ? streams().out() : discarded;
         Apply apply = new Apply(request, connection, text);
         try {
             apply.preview(recorded, replay.contains(LAST_HOUR), dryRun ? answers : discarded);

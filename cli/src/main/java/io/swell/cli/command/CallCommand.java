@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,11 +21,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Call a deployment with JSON, and print its response.",
             "Request and response have the fields of the types that the handler declares."
-        },
-        sortOptions = false)
-final class CallCommand implements Callable<Integer> {
-
-    private final CommandStreams streams;
+        })
+final class CallCommand extends Subcommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name = "";
@@ -52,25 +48,22 @@ final class CallCommand implements Callable<Integer> {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    CallCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() throws NotDone, IOException {
         Flags flags = new Flags();
-        flags.deployment(name);
+        DeploymentId deployment = flags.deployment(name);
         flags.require(example || request != null, "JSON", "must be the request; --example prints one", "");
         flags.require(!example || request == null, "JSON", "must be left out with --example", String.valueOf(request));
         Optional<Duration> limit = Optional.ofNullable(timeout).map(text -> flags.duration("--timeout", text));
-        OperatorCall call = new OperatorCall(node.connect(flags), new DeploymentId(name), limit, node.json());
-        streams.out()
+        OperatorCall call = new OperatorCall(node.connect(flags), deployment, limit, node.json());
+        streams()
+                .out()
                 .println(request == null ? call.examples() : call.response(request.equals("-") ? input() : request));
         return ExitCode.OK;
     }
 
     private String input() throws IOException {
-        byte[] bytes = streams.in().readNBytes(JsonCall.MOST_BYTES + 1);
+        byte[] bytes = streams().in().readNBytes(JsonCall.MOST_BYTES + 1);
         if (bytes.length > JsonCall.MOST_BYTES) {
             throw BadInput.of("standard input", "must have at most " + JsonCall.MOST_BYTES + " bytes", "more");
         }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -22,9 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** Shows the deployments of a file, or everything that is wrong with it. */
 @Command(name = "check", description = "Check a configuration file and show the resulting deployments.")
-final class CheckCommand implements Callable<Integer> {
-
-    private final CommandStreams streams;
+final class CheckCommand extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "File of deployments, or configuration of a node.")
     private Path file = Path.of("");
@@ -33,15 +30,12 @@ final class CheckCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    CheckCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() {
-        List<DeploymentConfig> deployments = CheckedFiles.deployments(file, streams.err());
-        findings(deployments).forEach(finding -> streams.err().println("note: " + DoctorCommand.oneLine(finding)));
-        table(deployments).lines().forEach(streams.out()::println);
+        List<DeploymentConfig> deployments =
+                CheckedFiles.deployments(file, streams().err());
+        findings(deployments).forEach(finding -> streams().err().println("note: " + DoctorCommand.oneLine(finding)));
+        table(deployments).lines().forEach(streams().out()::println);
         return ExitCode.OK;
     }
 

@@ -116,7 +116,7 @@ final class CheckedFiles {
         });
     }
 
-    static String keyOf(DeploymentConfig deployment) {
+    private static String keyOf(DeploymentConfig deployment) {
         return "swell.deployments." + deployment.id() + ".";
     }
 
@@ -133,12 +133,19 @@ final class CheckedFiles {
         }
     }
 
-    static Optional<String> policyProblem(String name) {
+    private static Optional<String> policyProblem(String name) {
         try {
             AutoscalingPolicy.named(name);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.ofNullable(e.getMessage());
         }
+    }
+
+    /** For commands that run the policy, and so need its class. */
+    static void requirePolicy(DeploymentConfig deployment) {
+        policyProblem(deployment.autoscaling().policy()).ifPresent(problem -> {
+            throw new BadInput(List.of(keyOf(deployment) + "autoscaling." + problem));
+        });
     }
 }

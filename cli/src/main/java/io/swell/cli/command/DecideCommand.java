@@ -6,11 +6,8 @@ import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DecisionDryRun;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.input.BadInput;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +27,7 @@ import picocli.CommandLine.Option;
             "Defaults: queued is 0, target is the last decision, and running is the target.",
             "Decisions that are due between two lines are made too, unless the second has a target."
         })
-final class DecideCommand implements Callable<Integer> {
-
-    private final CommandStreams streams;
+final class DecideCommand extends Subcommand {
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "File of deployments.")
     private Path config = Path.of("");
@@ -44,18 +39,14 @@ final class DecideCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    DecideCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() throws IOException {
-        DeploymentConfig chosen = CheckedFiles.choose(config, deployment, streams.err());
-        CheckedFiles.policyProblem(chosen.autoscaling().policy()).ifPresent(problem -> {
-            throw new BadInput(List.of(CheckedFiles.keyOf(chosen) + "autoscaling." + problem));
-        });
+        DeploymentConfig chosen =
+                CheckedFiles.choose(config, deployment, streams().err());
+        CheckedFiles.requirePolicy(chosen);
         DecisionDryRun dryRun = new DecisionDryRun(chosen);
-        new DecisionLines(step -> answer(dryRun, step), streams.out()).answerAll(streams.in());
+        new DecisionLines(step -> answer(dryRun, step), streams().out())
+                .answerAll(streams().in());
         return ExitCode.OK;
     }
 

@@ -5,7 +5,6 @@ import io.swell.cli.demo.DemoOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,17 +13,12 @@ import picocli.CommandLine.Option;
  * Reads the options of the demo. Numbers are parsed here and not by picocli, so that all problems are reported
  * together.
  */
-@Command(
-        name = "demo",
-        description = "Start three JVMs, put load on sample deployments, and show how they scale.",
-        sortOptions = false)
-final class DemoCommand implements Callable<Integer> {
+@Command(name = "demo", description = "Start three JVMs, put load on sample deployments, and show how they scale.")
+final class DemoCommand extends Subcommand {
 
     private static final int DAY = 86_400;
     private static final int MOST_HANDLES = 10_000;
     private static final double FASTEST = 100_000;
-
-    private final CommandStreams streams;
 
     @Option(names = "--seconds", paramLabel = "N", description = "How long there is load (default: 60).")
     private String seconds = "60";
@@ -55,13 +49,9 @@ final class DemoCommand implements Callable<Integer> {
                     + "of its own: FILE.1, FILE.2, FILE.3.")
     private @Nullable Path record;
 
-    DemoCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() {
-        return Demo.run(options(), streams.out(), System.getenv());
+        return Demo.run(options(), streams().out(), System.getenv());
     }
 
     DemoOptions options() {

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,11 +36,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Find mistakes in a configuration, a class path and a running node.",
             "Prints each with its cure; the exit code is 1 if there is any. For a service, give all its jars as --class-path."
-        },
-        sortOptions = false)
-final class DoctorCommand implements Callable<Integer> {
+        })
+final class DoctorCommand extends Subcommand {
 
-    private final CommandStreams streams;
     private final List<String> findings = new ArrayList<>();
     private final List<String> examined = new ArrayList<>();
 
@@ -63,10 +60,6 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
     private NodeChoice node = new NodeChoice();
-
-    DoctorCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -145,11 +138,11 @@ final class DoctorCommand implements Callable<Integer> {
 
     private void print() throws IOException {
         if (node.json()) {
-            streams.out().println(new JsonMapper().writeValueAsString(Map.of("findings", findings)));
+            streams().out().println(new JsonMapper().writeValueAsString(Map.of("findings", findings)));
         } else if (findings.isEmpty()) {
-            streams.out().println("no findings in " + String.join(", ", examined));
+            streams().out().println("no findings in " + String.join(", ", examined));
         } else {
-            findings.forEach(finding -> streams.out().println(oneLine(finding)));
+            findings.forEach(finding -> streams().out().println(oneLine(finding)));
         }
     }
 

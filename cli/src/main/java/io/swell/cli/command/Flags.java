@@ -77,9 +77,11 @@ final class Flags {
         return duration.orElse(Duration.ZERO);
     }
 
-    /** The name of a deployment. */
-    void deployment(String text) {
-        require(DeploymentId.isLegal(text), "NAME", DeploymentId.RULE, text);
+    /** The deployment of this name; a stand-in if the name is wrong. */
+    DeploymentId deployment(String text) {
+        boolean isLegal = DeploymentId.isLegal(text);
+        require(isLegal, "NAME", DeploymentId.RULE, text);
+        return new DeploymentId(isLegal ? text : "stand-in");
     }
 
     /** The duration of a manual order, as it was written. */

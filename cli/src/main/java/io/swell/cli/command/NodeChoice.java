@@ -3,21 +3,16 @@ package io.swell.cli.command;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.cli.operate.NodeConnection;
-import io.swell.cli.operate.NotDone;
-import io.swell.cli.operate.OperatorRequest;
 import io.swell.cli.operate.OwnToken;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -84,19 +79,6 @@ final class NodeChoice {
         Optional<Path> token = flags.input("--token-file", tokenFile);
         flags.check();
         return new Given(address, file, OwnToken.of(token, System.getenv()));
-    }
-
-    /** Sends a request, which is created only if all flags are right, and prints the answer. Returns the exit code. */
-    int ask(CommandStreams streams, Flags flags, Supplier<OperatorRequest> request) throws NotDone {
-        connect(flags).show(request.get(), json, streams.out(), streams.err());
-        return ExitCode.OK;
-    }
-
-    /** The same for a request about one deployment. */
-    int askAbout(CommandStreams streams, String name, Flags flags, Function<DeploymentId, OperatorRequest> request)
-            throws NotDone {
-        flags.deployment(name);
-        return ask(streams, flags, () -> request.apply(new DeploymentId(name)));
     }
 
     /** URL of a node with this configuration, from its own machine. */

@@ -10,20 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Reads the options of a node. */
-@Command(
-        name = "node",
-        description = "Run one node of a cluster. SIGTERM drains its replicas and ends it.",
-        sortOptions = false)
-final class NodeCommand implements Callable<Integer> {
-
-    private final CommandStreams streams;
+@Command(name = "node", description = "Run one node of a cluster. SIGTERM drains its replicas and ends it.")
+final class NodeCommand extends Subcommand {
 
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration, HOCON (default: application.conf).")
     private @Nullable Path config;
@@ -50,10 +44,6 @@ final class NodeCommand implements Callable<Integer> {
     @Mixin
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
-
-    NodeCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
 
     /** Runs until the actor system has ended. After SIGTERM the JVM ends with it. */
     @Override
@@ -92,7 +82,7 @@ final class NodeCommand implements Callable<Integer> {
                     seedNodes.stream().map(system::concat).toList());
         }
         Optional<ConfigurationFile> read = CheckedFiles.orDefault(file);
-        read.ifPresent(it -> it.notes().forEach(note -> streams.err().println("note: " + note)));
+        read.ifPresent(it -> it.notes().forEach(note -> streams().err().println("note: " + note)));
         Config written = read.map(ConfigurationFile::config).orElse(ConfigFactory.empty());
         return NodeMain.withDefaults(ConfigFactory.parseMap(given).withFallback(written));
     }

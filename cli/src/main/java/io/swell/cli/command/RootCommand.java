@@ -20,6 +20,24 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class,
         scope = CommandLine.ScopeType.INHERIT,
+        sortOptions = false,
+        subcommands = {
+            DemoCommand.class,
+            NodeCommand.class,
+            ApplyCommand.class,
+            OperatorCommand.Status.class,
+            OperatorCommand.Explain.class,
+            AdviseCommand.class,
+            CallCommand.class,
+            OperatorCommand.Scale.class,
+            OperatorCommand.Pause.class,
+            OperatorCommand.Resume.class,
+            CheckCommand.class,
+            DoctorCommand.class,
+            DecideCommand.class,
+            SimulateCommand.class,
+            PrepareCommand.class
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:failed", "2:bad input, nothing was started"})
 public final class RootCommand implements Runnable {
@@ -28,7 +46,11 @@ public final class RootCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
-    private RootCommand() {}
+    final CommandStreams streams;
+
+    RootCommand(CommandStreams streams) {
+        this.streams = streams;
+    }
 
     public static void main(String[] arguments) {
         System.exit(run(CommandStreams.ofProcess(), arguments));
@@ -40,22 +62,7 @@ public final class RootCommand implements Runnable {
      * @return its exit code
      */
     public static int run(CommandStreams streams, String... arguments) {
-        CommandLine line = new CommandLine(new RootCommand())
-                .addSubcommand(new DemoCommand(streams))
-                .addSubcommand(new NodeCommand(streams))
-                .addSubcommand(new ApplyCommand(streams))
-                .addSubcommand(new StatusCommand(streams))
-                .addSubcommand(new ExplainCommand(streams))
-                .addSubcommand(new AdviseCommand(streams))
-                .addSubcommand(new CallCommand(streams))
-                .addSubcommand(new ScaleCommand(streams))
-                .addSubcommand(new PauseCommand(streams))
-                .addSubcommand(new ResumeCommand(streams))
-                .addSubcommand(new CheckCommand(streams))
-                .addSubcommand(new DoctorCommand(streams))
-                .addSubcommand(new DecideCommand(streams))
-                .addSubcommand(new SimulateCommand(streams))
-                .addSubcommand(new PrepareCommand());
+        CommandLine line = new CommandLine(new RootCommand(streams));
         Thread current = Thread.currentThread();
         ClassLoader before = current.getContextClassLoader();
         try {

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +43,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "simulate",
         description = "Play recorded load in virtual time and show replicas, cost and late requests.",
-        sortOptions = false,
         footer = {
             "",
             "A trace is a table (CSV) with a line that names its columns, such as",
@@ -55,15 +53,13 @@ import picocli.CommandLine.Option;
             "Exports of spreadsheets, logs and monitoring work as they are, also through gzip and pipes.",
             "What is not modelled: docs/simulation.md."
         })
-final class SimulateCommand implements Callable<Integer> {
+final class SimulateCommand extends Subcommand {
 
     private static final String KEY = "[a-z0-9-]+(\\.[a-z0-9-]+)*";
     private static final int MOST_REPLICAS = 1_000_000;
 
     /** Times before this one are seconds since the start of a trace. */
     private static final Instant FIRST_DATE = Instant.parse("1971-01-01T00:00:00Z");
-
-    private final CommandStreams streams;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "File of deployments.")
     private Path config = Path.of("");
@@ -150,10 +146,6 @@ final class SimulateCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    SimulateCommand(CommandStreams streams) {
-        this.streams = streams;
-    }
-
     @Override
     public Integer call() {
         Flags flags = new Flags();
@@ -177,14 +169,14 @@ final class SimulateCommand implements Callable<Integer> {
         flags.check();
 
         DeploymentId chosen =
-                CheckedFiles.choose(config, deployment, streams.err()).id();
+                CheckedFiles.choose(config, deployment, streams().err()).id();
         SplittableRandom random = new SplittableRandom(number);
         Contenders contenders = new Contenders(config, chosen, values, patience, random.nextDouble());
         Play.Extras extras = new Play.Extras(bound, sweep, html != null);
         List<Contender> all = contenders.all(policies, others, extras);
         Play play;
         Report report;
-        try (Progress progress = ProgressBar.open(streams.err(), System.getenv())) {
+        try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
             progress.begin(1 + Play.steps(extras, all));
             progress.step("trace");
             LoadedTrace trace = read(new TraceOptions(chosen, law, named), random.split());
@@ -192,7 +184,7 @@ final class SimulateCommand implements Callable<Integer> {
             play = new Play(extras, trace, contenders.conditions(trace, cold, warm), all, progress);
             report = play.report(traces, number);
         }
-        OutcomeTable.lines(report).forEach(streams.out()::println);
+        OutcomeTable.lines(report).forEach(streams().out()::println);
         if (json != null) {
             OutcomeJson.write(json, report);
         }
@@ -203,7 +195,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private LoadedTrace read(TraceOptions options, SplittableRandom random) {
-        LoadedTrace trace = TraceFiles.read(traces, options, random, streams.err()::println);
+        LoadedTrace trace = TraceFiles.read(traces, options, random, streams().err()::println);
         if (trace.hasService() && service != null) {
             throw BadInput.of("--service", "must not be given for a trace that has its own service times", "given");
         }
@@ -213,7 +205,8 @@ final class SimulateCommand implements Callable<Integer> {
     private void noteSchedule(DeploymentConfig deployment, Trace trace) {
         Instant start = Instant.ofEpochMilli(trace.startMillis());
         if (!deployment.autoscaling().overlays().schedule().isEmpty() && start.isBefore(FIRST_DATE)) {
-            streams.err()
+            streams()
+                    .err()
                     .println("note: the trace has no dates, so the schedule is played as if it began at " + start
                             + ", a "
                             + start.atZone(ZoneOffset.UTC).getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ROOT));

@@ -54,7 +54,7 @@ public final class NodeConnection {
         Optional<String> order = request.order();
         String answer = send(order.isPresent() ? "POST" : "GET", request.path(), order.orElse(""));
         try {
-            List<String> text = request.text(answer, ZoneId.systemDefault());
+            List<String> text = request.text().of(answer, ZoneId.systemDefault());
             (json ? List.of(answer.stripTrailing()) : text).forEach(out::println);
             NodeAnswers.secondsOld(answer)
                     .ifPresent(age -> err.println("swell: no controller answers; this status is " + age + " s old"));

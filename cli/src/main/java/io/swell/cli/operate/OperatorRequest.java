@@ -10,155 +10,83 @@ import io.swell.shared.id.DeploymentId;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 
-/** A request of an operator: its form in HTTP, and the text of its answer. */
-public sealed interface OperatorRequest {
+/**
+ * A request of an operator: its form in HTTP, and the text of its answer. Times are durations such as {@code 30m}, or empty for
+ * until it is resumed; reasons are for the audit log.
+ *
+ * @param path from the root, as in {@code /deployments}
+ * @param order the body, as JSON; empty for a query
+ */
+public record OperatorRequest(String path, Optional<String> order, AnswerText text) {
 
-    /** From the root, as in {@code /deployments}. */
-    String path();
-
-    /** The body, as JSON; empty for a query. */
-    Optional<String> order();
-
-    /**
-     * Formats the answer.
-     *
-     * @param json the node's answer
-     * @param zone time zone for times
-     * @throws JsonProcessingException if it is not an answer of a Swell node
-     */
-    List<String> text(String json, ZoneId zone) throws JsonProcessingException;
-
-    /** All deployments, in a table. */
-    record ShowAll() implements Look {
-        @Override
-        public String path() {
-            return "/deployments";
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return StatusText.of(NodeAnswers.read(json, DeploymentsView.class), zone);
-        }
+    /** Formats a node's answer. */
+    public interface AnswerText {
+        /**
+         * The lines to print.
+         *
+         * @throws JsonProcessingException if it is not an answer of a Swell node
+         */
+        List<String> of(String json, ZoneId zone) throws JsonProcessingException;
     }
 
-    /** One deployment, in the same table. */
-    record Show(DeploymentId deployment) implements Look {
-        @Override
-        public String path() {
-            return pathOf(deployment);
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return StatusText.ofOne(NodeAnswers.read(json, DeploymentView.class), zone);
-        }
+    public static OperatorRequest showAll() {
+        return query("", DeploymentsView.class, StatusText::of);
     }
 
-    /** Why a deployment has the replicas it has. */
-    record Explain(DeploymentId deployment) implements Look {
-        @Override
-        public String path() {
-            return pathOf(deployment);
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            return ExplainText.of(NodeAnswers.read(json, DeploymentView.class), zone);
-        }
+    public static OperatorRequest show(DeploymentId deployment) {
+        return query("/" + deployment, DeploymentView.class, StatusText::ofOne);
     }
 
-    /**
-     * Sets the number of replicas.
-     *
-     * @param time duration such as {@code 30m}; empty for until it is resumed
-     * @param reason for the audit log; empty for none
-     */
-    record Scale(DeploymentId deployment, int replicas, Optional<String> time, Optional<String> reason)
-            implements OperatorRequest {
-        @Override
-        public String path() {
-            return pathOf(deployment) + "/scale";
-        }
+    public static OperatorRequest explain(DeploymentId deployment) {
+        return query("/" + deployment, DeploymentView.class, StatusText::explained);
+    }
 
-        @Override
-        public Optional<String> order() {
-            return fields(JsonNodeFactory.instance.objectNode().put("replicas", replicas), time, reason);
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = NodeAnswers.read(json, OrderView.class).target();
+    public static OperatorRequest scale(
+            DeploymentId deployment, int replicas, Optional<String> time, Optional<String> reason) {
+        return order(deployment, "scale", body(time, reason).put("replicas", replicas), target -> {
             String cut =
                     target == replicas ? "," : " instead of " + replicas + ", for its budget has no room for more;";
-            return List.of(deployment + ": target is " + target + cut + " by hand" + until(time));
-        }
+            return "is " + target + cut + " by hand" + until(time);
+        });
     }
 
-    /**
-     * Pauses autoscaling.
-     *
-     * @param time duration such as {@code 30m}; empty for until it is resumed
-     * @param reason for the audit log; empty for none
-     */
-    record Pause(DeploymentId deployment, Optional<String> time, Optional<String> reason) implements OperatorRequest {
-        @Override
-        public String path() {
-            return pathOf(deployment) + "/pause";
-        }
-
-        @Override
-        public Optional<String> order() {
-            return fields(JsonNodeFactory.instance.objectNode(), time, reason);
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = NodeAnswers.read(json, OrderView.class).target();
-            return List.of(deployment + ": target stays " + target + ", paused" + until(time));
-        }
+    public static OperatorRequest pause(DeploymentId deployment, Optional<String> time, Optional<String> reason) {
+        return order(deployment, "pause", body(time, reason), target -> "stays " + target + ", paused" + until(time));
     }
 
-    /**
-     * Resumes autoscaling.
-     *
-     * @param reason for the audit log; empty for none
-     */
-    record Resume(DeploymentId deployment, Optional<String> reason) implements OperatorRequest {
-        @Override
-        public String path() {
-            return pathOf(deployment) + "/resume";
-        }
-
-        @Override
-        public Optional<String> order() {
-            return fields(JsonNodeFactory.instance.objectNode(), Optional.empty(), reason);
-        }
-
-        @Override
-        public List<String> text(String json, ZoneId zone) throws JsonProcessingException {
-            int target = NodeAnswers.read(json, OrderView.class).target();
-            return List.of(deployment + ": target is " + target + ", and its policy decides again");
-        }
+    public static OperatorRequest resume(DeploymentId deployment, Optional<String> reason) {
+        return order(
+                deployment,
+                "resume",
+                body(Optional.empty(), reason),
+                target -> "is " + target + ", and its policy decides again");
     }
 
-    /** A query. */
-    sealed interface Look extends OperatorRequest {
-        @Override
-        default Optional<String> order() {
-            return Optional.empty();
-        }
+    private static <T> OperatorRequest query(String path, Class<T> view, BiFunction<T, ZoneId, List<String>> text) {
+        return new OperatorRequest(
+                "/deployments" + path,
+                Optional.empty(),
+                (json, zone) -> text.apply(NodeAnswers.read(json, view), zone));
     }
 
-    /** Adds only fields that are set, since older nodes know fewer. */
-    private static Optional<String> fields(ObjectNode fields, Optional<String> time, Optional<String> reason) {
+    private static OperatorRequest order(
+            DeploymentId deployment, String route, ObjectNode body, IntFunction<String> text) {
+        return new OperatorRequest(
+                "/deployments/" + deployment + "/" + route,
+                Optional.of(body.toString()),
+                (json, zone) -> List.of(deployment + ": target "
+                        + text.apply(NodeAnswers.read(json, OrderView.class).target())));
+    }
+
+    /** Only fields that are set, since older nodes know fewer. */
+    private static ObjectNode body(Optional<String> time, Optional<String> reason) {
+        ObjectNode fields = JsonNodeFactory.instance.objectNode();
         time.ifPresent(it -> fields.put("for", it));
         reason.ifPresent(it -> fields.put("reason", it));
-        return Optional.of(fields.toString());
-    }
-
-    private static String pathOf(DeploymentId deployment) {
-        return "/deployments/" + deployment;
+        return fields;
     }
 
     private static String until(Optional<String> time) {

@@ -3,8 +3,11 @@ package io.swell.cli.operate;
 import io.swell.cli.text.TextTable;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
+import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats deployments as a table, with problems below it. */
 final class StatusText {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
     private StatusText() {}
 
@@ -39,6 +44,16 @@ final class StatusText {
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
         }
+        return lines;
+    }
+
+    /** A deployment's decisions with their reasons, oldest first, then the present one and its status. */
+    static List<String> explained(DeploymentView deployment, ZoneId zone) {
+        List<String> lines = new ArrayList<>();
+        deployment.decisions().forEach(each -> lines.add(time(each.at(), zone) + "  " + each.sentence()));
+        lines.add("now                  " + deployment.reason());
+        lines.add("");
+        lines.addAll(ofAll(List.of(deployment), zone));
         return lines;
     }
 
@@ -71,7 +86,7 @@ final class StatusText {
                     observed.draining(),
                     observed.pending(),
                     each.policy(),
-                    OrderText.of(each.order(), zone),
+                    order(each.order(), zone),
                     each.applied() == null
                             ? "file"
                             : "applied, version " + each.applied().version());
@@ -97,5 +112,18 @@ final class StatusText {
     /** With one decimal; a dash if the policy has not answered yet. */
     static String desired(@Nullable Double desired) {
         return desired == null ? "-" : String.format(Locale.ROOT, "%.1f", desired);
+    }
+
+    /** As in {@code 8 until 2026-12-01 15:30:00}; a dash for none. */
+    private static String order(@Nullable Order order, ZoneId zone) {
+        if (order == null) {
+            return "-";
+        }
+        String what = order.kind().equals(Order.PAUSED) ? "paused" : Integer.toString(order.replicas());
+        return order.until() == null ? what : what + " until " + time(order.until(), zone);
+    }
+
+    private static String time(String instant, ZoneId zone) {
+        return TIME.format(Instant.parse(instant).atZone(zone));
     }
 }

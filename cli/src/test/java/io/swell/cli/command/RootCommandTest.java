@@ -71,8 +71,7 @@ class RootCommandTest {
     }
 
     private DemoOptions demo(String... arguments) {
-        return CommandLine.populateCommand(new DemoCommand(streams()), arguments)
-                .options();
+        return CommandLine.populateCommand(new DemoCommand(), arguments).options();
     }
 
     @Test
@@ -260,8 +259,10 @@ class RootCommandTest {
         Path record = folder.resolve("load.rec");
         String flags = "--host h --port 0 --role a --role b --seed-node h:25520 --record " + record;
 
-        Config config = CommandLine.populateCommand(new NodeCommand(streams()), flags.split(" "))
-                .configuration();
+        CommandLine node =
+                new CommandLine(new RootCommand(streams())).getSubcommands().get("node");
+        node.parseArgs(flags.split(" "));
+        Config config = node.<NodeCommand>getCommand().configuration();
 
         assertThat(config.getString("akka.remote.artery.canonical.hostname")).isEqualTo("h");
         assertThat(config.getInt("akka.remote.artery.canonical.port")).isZero();

@@ -85,7 +85,7 @@ class OperatorTextTest {
     @Test
     void statusIsATableWithProblemsBelow() throws Exception {
         assertThat(text(
-                        new OperatorRequest.ShowAll(),
+                        OperatorRequest.showAll(),
                         new DeploymentsView(List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"))))
                 .isEqualTo(
                         """
@@ -97,7 +97,7 @@ class OperatorTextTest {
                         large is degraded: 2 replicas fit on no host: no host takes replicas now
                         10.0.0.2:25520 declares other deployments than the controller's node; its log names the keys
                         """);
-        assertThat(text(new OperatorRequest.ShowAll(), new DeploymentsView(List.of(), List.of())))
+        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(), List.of())))
                 .isEqualTo("nothing is deployed\n");
     }
 
@@ -105,7 +105,7 @@ class OperatorTextTest {
     void statusLeavesOutColumnsThatSayNothing() throws Exception {
         Applied applied = new Applied(4, "2026-12-01T12:00:00Z", "none", "");
 
-        assertThat(text(new OperatorRequest.ShowAll(), new DeploymentsView(List.of(with(applied)), List.of())))
+        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(with(applied)), List.of())))
                 .isEqualTo(
                         """
                         deployment  health   ongoing  queued  desired  target  running  policy    configuration
@@ -119,9 +119,9 @@ class OperatorTextTest {
         Applied back = new Applied(4, "2026-12-01T12:00:00Z", Applied.FAILED, counts);
         Applied tried = new Applied(4, "2026-12-01T12:00:00Z", Applied.RUNS, counts);
 
-        assertThat(text(new OperatorRequest.Show(ECHO), with(back)))
+        assertThat(text(OperatorRequest.show(ECHO), with(back)))
                 .contains("\necho: the new configuration was taken back: " + counts + "\n");
-        assertThat(text(new OperatorRequest.Show(ECHO), with(tried)))
+        assertThat(text(OperatorRequest.show(ECHO), with(tried)))
                 .contains("\necho: trying a new configuration; " + counts + "\n");
     }
 
@@ -139,13 +139,13 @@ class OperatorTextTest {
 
     @Test
     void statusOfOneDeploymentShowsItsReasonAndItsHosts() throws Exception {
-        assertThat(text(new OperatorRequest.Show(ECHO), PAUSED).lines().skip(2))
+        assertThat(text(OperatorRequest.show(ECHO), PAUSED).lines().skip(2))
                 .containsExactly("why: holds 4: paused by hand", "on:  10.0.0.1:25520 10.0.0.2:25520");
     }
 
     @Test
     void explainListsTheDecisionsUpToNow() throws Exception {
-        assertThat(text(new OperatorRequest.Explain(ECHO), PAUSED).lines().limit(4))
+        assertThat(text(OperatorRequest.explain(ECHO), PAUSED).lines().limit(4))
                 .containsExactly(
                         "2026-12-01 14:00:00  scaled 0 → 1: 1 ongoing and no replica runs",
                         "2026-12-01 14:59:59  scaled 1 → 4: because",
@@ -157,45 +157,49 @@ class OperatorTextTest {
     void ordersPrintTheResultingTarget() throws Exception {
         OrderView four = new OrderView("echo", 4);
 
-        assertThat(text(new OperatorRequest.Scale(ECHO, 4, Optional.of("30m"), Optional.empty()), four))
+        assertThat(text(OperatorRequest.scale(ECHO, 4, Optional.of("30m"), Optional.empty()), four))
                 .isEqualTo("echo: target is 4, by hand for 30m\n");
-        assertThat(text(new OperatorRequest.Scale(ECHO, 9, Optional.empty(), Optional.empty()), four))
+        assertThat(text(OperatorRequest.scale(ECHO, 9, Optional.empty(), Optional.empty()), four))
                 .isEqualTo("echo: target is 4 instead of 9, for its budget has no room for more;"
                         + " by hand until it is resumed\n");
-        assertThat(text(new OperatorRequest.Pause(ECHO, Optional.empty(), Optional.empty()), four))
+        assertThat(text(OperatorRequest.pause(ECHO, Optional.empty(), Optional.empty()), four))
                 .isEqualTo("echo: target stays 4, paused until it is resumed\n");
-        assertThat(text(new OperatorRequest.Resume(ECHO, Optional.empty()), four))
+        assertThat(text(OperatorRequest.resume(ECHO, Optional.empty()), four))
                 .isEqualTo("echo: target is 4, and its policy decides again\n");
     }
 
     @Test
     void ordersAreSentAsJson() {
-        assertThat(new OperatorRequest.Scale(ECHO, 4, Optional.of("1.5 h"), Optional.empty()).order())
-                .contains("{\"replicas\":4,\"for\":\"1.5 h\"}");
-        assertThat(new OperatorRequest.Scale(ECHO, 4, Optional.empty(), Optional.empty()).order())
+        assertThat(OperatorRequest.scale(ECHO, 4, Optional.of("1.5 h"), Optional.empty())
+                        .order())
+                .contains("{\"for\":\"1.5 h\",\"replicas\":4}");
+        assertThat(OperatorRequest.scale(ECHO, 4, Optional.empty(), Optional.empty())
+                        .order())
                 .contains("{\"replicas\":4}");
-        assertThat(new OperatorRequest.Pause(ECHO, Optional.of("1d"), Optional.empty()).order())
+        assertThat(OperatorRequest.pause(ECHO, Optional.of("1d"), Optional.empty())
+                        .order())
                 .contains("{\"for\":\"1d\"}");
-        assertThat(new OperatorRequest.Pause(ECHO, Optional.empty(), Optional.empty()).order())
+        assertThat(OperatorRequest.pause(ECHO, Optional.empty(), Optional.empty())
+                        .order())
                 .contains("{}");
-        assertThat(new OperatorRequest.Resume(ECHO, Optional.of("\"all\" is\nwell")).order())
+        assertThat(OperatorRequest.resume(ECHO, Optional.of("\"all\" is\nwell")).order())
                 .contains("{\"reason\":\"\\\"all\\\" is\\nwell\"}");
-        assertThat(new OperatorRequest.Show(ECHO).order()).isEmpty();
+        assertThat(OperatorRequest.show(ECHO).order()).isEmpty();
     }
 
     @Test
     void acceptsNewFieldsOfALaterVersionButNoMissingFields() throws Exception {
-        OperatorRequest resume = new OperatorRequest.Resume(ECHO, Optional.empty());
+        OperatorRequest resume = OperatorRequest.resume(ECHO, Optional.empty());
 
-        assertThat(resume.text("{\"deployment\":\"echo\",\"target\":4,\"mood\":\"good\"}", BERLIN))
+        assertThat(resume.text().of("{\"deployment\":\"echo\",\"target\":4,\"mood\":\"good\"}", BERLIN))
                 .hasSize(1);
-        assertThatThrownBy(() -> resume.text("{\"deployment\":\"echo\"}", BERLIN))
+        assertThatThrownBy(() -> resume.text().of("{\"deployment\":\"echo\"}", BERLIN))
                 .isInstanceOf(JsonProcessingException.class);
-        assertThatThrownBy(() -> new OperatorRequest.ShowAll().text("{}", BERLIN))
+        assertThatThrownBy(() -> OperatorRequest.showAll().text().of("{}", BERLIN))
                 .isInstanceOf(JsonProcessingException.class);
     }
 
     private static String text(OperatorRequest request, Record view) throws JsonProcessingException {
-        return String.join("\n", request.text(JSON.writeValueAsString(view), BERLIN)) + "\n";
+        return String.join("\n", request.text().of(JSON.writeValueAsString(view), BERLIN)) + "\n";
     }
 }

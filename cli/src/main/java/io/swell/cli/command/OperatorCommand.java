@@ -1,0 +1,114 @@
+package io.swell.cli.command;
+
+import io.swell.cli.operate.NotDone;
+import io.swell.cli.operate.OperatorRequest;
+import io.swell.shared.protocol.OrderLimits;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that sends one request to a node and prints the answer. */
+abstract class OperatorCommand extends Subcommand {
+
+    @Mixin
+    private NodeChoice node = new NodeChoice();
+
+    /** Reads the flags. The request is sent only if all of them are right. */
+    abstract OperatorRequest request(Flags flags);
+
+    @Override
+    public Integer call() throws NotDone {
+        Flags flags = new Flags();
+        OperatorRequest request = request(flags);
+        node.connect(flags)
+                .show(request, node.json(), streams().out(), streams().err());
+        return ExitCode.OK;
+    }
+
+    @Command(name = "status", description = "Show load, replicas and last decision of each deployment.")
+    static final class Status extends OperatorCommand {
+        @Parameters(paramLabel = "NAME", arity = "0..1", description = "One deployment only.")
+        private @Nullable String name;
+
+        @Override
+        OperatorRequest request(Flags flags) {
+            return name == null ? OperatorRequest.showAll() : OperatorRequest.show(flags.deployment(name));
+        }
+    }
+
+    @Command(name = "explain", description = "Explain why a deployment has its number of replicas.")
+    static final class Explain extends OperatorCommand {
+        @Parameters(paramLabel = "NAME", description = "The deployment.")
+        private String name = "";
+
+        @Override
+        OperatorRequest request(Flags flags) {
+            return OperatorRequest.explain(flags.deployment(name));
+        }
+    }
+
+    /** A manual order. */
+    abstract static class Order extends OperatorCommand {
+        static final String FOR = "For how long, such as 30m (default: until resumed).";
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+        String name = "";
+
+        @Mixin
+        Why why = new Why();
+    }
+
+    @Command(
+            name = "scale",
+            description = {
+                "Set the number of replicas of a deployment.",
+                "Overrides the policy and the bounds. A budget may still reduce it."
+            })
+    static final class Scale extends Order {
+        @Parameters(index = "1", paramLabel = "REPLICAS", description = "Number of replicas, from 0 to 100000.")
+        private String replicas = "";
+
+        @Option(names = "--for", paramLabel = "DURATION", description = FOR, order = -2)
+        private @Nullable String time;
+
+        @Override
+        OperatorRequest request(Flags flags) {
+            int number = flags.wholeNumber("REPLICAS", replicas, 0, OrderLimits.MOST_REPLICAS);
+            Optional<String> duration = flags.orderTime("--for", time);
+            Optional<String> reason = why.read(flags);
+            return OperatorRequest.scale(flags.deployment(name), number, duration, reason);
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = {
+                "Keep the present number of replicas of a deployment.",
+                "Overrides load, bounds and schedules until it is resumed."
+            })
+    static final class Pause extends Order {
+        @Option(names = "--for", paramLabel = "DURATION", description = FOR, order = -2)
+        private @Nullable String time;
+
+        @Override
+        OperatorRequest request(Flags flags) {
+            return OperatorRequest.pause(flags.deployment(name), flags.orderTime("--for", time), why.read(flags));
+        }
+    }
+
+    @Command(
+            name = "resume",
+            description = {
+                "End scale or pause: the policy decides again.",
+                "It continues from the present number of replicas."
+            })
+    static final class Resume extends Order {
+        @Override
+        OperatorRequest request(Flags flags) {
+            return OperatorRequest.resume(flags.deployment(name), why.read(flags));
+        }
+    }
+}
