@@ -57,7 +57,7 @@ public final class Demo {
         try {
             Path table = Files.createTempFile("swell-demo-", ".csv");
             table.toFile().deleteOnExit();
-            workload.loads().get(0).schedule().write(table);
+            workload.loads().get(0).write(table);
             return options.withReplay(table);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the load for the other processes", e);
@@ -77,7 +77,8 @@ public final class Demo {
             for (int part = 1; part < DemoNode.PROCESSES; part++) {
                 members.add(MemberProcess.start(memberOptions, part, ports[part], ports[0]));
             }
-            system = DemoNode.start(options, workload, pagePort, ports[0]);
+            Map<String, Object> page = Map.of("swell.management.enabled", true, "swell.management.port", pagePort);
+            system = DemoNode.start(options, workload, 0, ports[0], ports[0], page);
             return conduct(new DemoRun(system), members);
         } catch (DemoFailure failure) {
             report(failure, members);

@@ -31,23 +31,13 @@ final class DemoNode {
                 .orElseGet(() -> DemoWorkload.builtIn(options.seconds(), SEED));
     }
 
-    /** Starts the first process's node, which has the page. */
-    static ActorSystem<Void> start(DemoOptions options, DemoWorkload workload, int pagePort, int port) {
-        Map<String, Object> page = Map.of("swell.management.enabled", true, "swell.management.port", pagePort);
-        return start(options, workload, 0, port, port, page);
-    }
-
     /**
-     * Starts the node of another process.
+     * Starts the node of this process.
      *
-     * @param part of the load that it sends, from 1
+     * @param part of the load that it sends, from 0
      * @param seedPort port of the first process
+     * @param settings over those of the demo
      */
-    static ActorSystem<Void> start(DemoOptions options, DemoWorkload workload, int part, int port, int seedPort) {
-        return start(options, workload, part, port, seedPort, Map.of());
-    }
-
-    /** @param settings over those of the demo */
     static ActorSystem<Void> start(
             DemoOptions options,
             DemoWorkload workload,
@@ -66,7 +56,7 @@ final class DemoNode {
         options.recordOf(part).ifPresent(file -> own.put("swell.recorder.file", file.toString()));
         ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(
                 ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseResources(workload.configuration()))));
-        OpenLoopLoad load = new OpenLoopLoad(Swell.get(system), workload, part, PROCESSES, options.handlesPerProcess());
+        OpenLoopLoad load = new OpenLoopLoad(Swell.get(system), workload, part, options.handlesPerProcess());
         system.systemActorOf(DemoDriver.create(load), "swell-demo-driver", Props.empty());
         return system;
     }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,15 @@ public final class DemoObserver {
 
     /** Messages to the controllers since the first status. */
     public MessageCounts messages() {
-        return plus(earlierTerms, minus(latest, before));
+        ToLongFunction<ToLongFunction<MessageCounts>> since =
+                count -> count.applyAsLong(earlierTerms) + count.applyAsLong(latest) - count.applyAsLong(before);
+        return new MessageCounts(
+                since.applyAsLong(MessageCounts::reports),
+                since.applyAsLong(MessageCounts::heartbeats),
+                since.applyAsLong(MessageCounts::urgent),
+                since.applyAsLong(MessageCounts::snapshots),
+                since.applyAsLong(MessageCounts::refusedEntries),
+                since.applyAsLong(MessageCounts::hostReports));
     }
 
     /** In order of name. */
@@ -69,25 +78,5 @@ public final class DemoObserver {
         }
         term = status.term();
         latest = status.messages();
-    }
-
-    private static MessageCounts plus(MessageCounts a, MessageCounts b) {
-        return new MessageCounts(
-                a.reports() + b.reports(),
-                a.heartbeats() + b.heartbeats(),
-                a.urgent() + b.urgent(),
-                a.snapshots() + b.snapshots(),
-                a.refusedEntries() + b.refusedEntries(),
-                a.hostReports() + b.hostReports());
-    }
-
-    private static MessageCounts minus(MessageCounts a, MessageCounts b) {
-        return new MessageCounts(
-                a.reports() - b.reports(),
-                a.heartbeats() - b.heartbeats(),
-                a.urgent() - b.urgent(),
-                a.snapshots() - b.snapshots(),
-                a.refusedEntries() - b.refusedEntries(),
-                a.hostReports() - b.hostReports());
     }
 }

@@ -3,14 +3,21 @@ package io.swell.cli.demo;
 import io.swell.cli.table.TraceFiles;
 import io.swell.cli.table.TraceOptions;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
+import io.swell.simulator.NumberColumn;
+import io.swell.simulator.Trace;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * The workload of the demo.
@@ -21,21 +28,52 @@ import java.util.function.Consumer;
 public record DemoWorkload(String configuration, List<DeploymentLoad> loads) {
 
     /** One deployment and all its requests. */
-    public record DeploymentLoad(DeploymentId deployment, ArrivalSchedule schedule) {}
+    public record DeploymentLoad(DeploymentId deployment, Trace schedule) {
+
+        /** Writes a table that {@code swell demo --trace} reads as the same requests. */
+        void write(Path file) throws IOException {
+            try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
+                out.println("arrival_us,service_us");
+                for (int i = 0; i < schedule.size(); i++) {
+                    out.println(Math.round(schedule.arrival(i) * 1e6) + "," + Math.round(schedule.service(i) * 1e6));
+                }
+            }
+        }
+    }
+
+    /** Independent requests that keep {@code shape} ongoing, with service times evenly distributed between two bounds in seconds. */
+    record Sample(String name, LoadShape shape, double highest, double shortest, double longest) {
+
+        /** Thinning: draws at the highest rate, then keeps each request with the share of that rate that holds then. */
+        Trace draw(int seconds, RandomGenerator random) {
+            double rate = 2 * highest / (shortest + longest);
+            NumberColumn arrivals = new NumberColumn();
+            NumberColumn services = new NumberColumn();
+            for (double at = random.nextExponential() / rate; at < seconds; at += random.nextExponential() / rate) {
+                if (random.nextDouble() * highest < shape.ongoing(at / seconds)) {
+                    arrivals.add(at);
+                    services.add(random.nextDouble(shortest, longest));
+                }
+            }
+            return Trace.of(arrivals, services);
+        }
+    }
+
+    /** More than one machine should try to serve. */
+    private static final int MOST_REPLAYED = 5_000_000;
 
     /** Rises and falls slowly. */
-    private static final SampleDeployment THUMBNAILS =
-            new SampleDeployment("thumbnails", LoadShape.wave(0.8, 7, 0.8), 7, 100_000, 300_000);
+    private static final Sample THUMBNAILS = new Sample("thumbnails", LoadShape.wave(0.8, 7, 0.8), 7, 0.1, 0.3);
 
     /** Low load with two bursts. */
-    private static final SampleDeployment CHECKOUT = new SampleDeployment(
-            "checkout", LoadShape.steady(1).with(0.12, 0.24, 8).with(0.54, 0.68, 10), 10, 50_000, 150_000);
+    private static final Sample CHECKOUT =
+            new Sample("checkout", LoadShape.steady(1).with(0.12, 0.24, 8).with(0.54, 0.68, 10), 10, 0.05, 0.15);
 
     /** Idle, with two periods of load. */
-    private static final SampleDeployment REPORTS = new SampleDeployment(
-            "reports", LoadShape.steady(0).with(0.04, 0.20, 3).with(0.64, 0.80, 3), 3, 250_000, 400_000);
+    private static final Sample REPORTS =
+            new Sample("reports", LoadShape.steady(0).with(0.04, 0.20, 3).with(0.64, 0.80, 3), 3, 0.25, 0.4);
 
-    private static final List<SampleDeployment> SAMPLES = List.of(THUMBNAILS, CHECKOUT, REPORTS);
+    private static final List<Sample> SAMPLES = List.of(THUMBNAILS, CHECKOUT, REPORTS);
 
     private static final DeploymentId REPLAY = new DeploymentId("replay");
 
@@ -57,7 +95,8 @@ public record DemoWorkload(String configuration, List<DeploymentLoad> loads) {
         return new DemoWorkload(
                 "demo.conf",
                 SAMPLES.stream()
-                        .map(sample -> new DeploymentLoad(sample.id(), sample.draw(seconds, random.split())))
+                        .map(sample -> new DeploymentLoad(
+                                new DeploymentId(sample.name()), sample.draw(seconds, random.split())))
                         .toList());
     }
 
@@ -75,11 +114,20 @@ public record DemoWorkload(String configuration, List<DeploymentLoad> loads) {
         LoadedTrace loaded = TraceFiles.read(List.of(trace), reading, new SplittableRandom(seed), said);
         said.accept(trace + ": " + loaded.summary());
         return new DemoWorkload(
-                "demo-replay.conf",
-                List.of(new DeploymentLoad(REPLAY, ArrivalSchedule.of(loaded.trace(), speed, seconds))));
+                "demo-replay.conf", List.of(new DeploymentLoad(REPLAY, beginning(loaded.trace(), speed, seconds))));
     }
 
-    public long requests() {
-        return loads.stream().mapToLong(load -> load.schedule().size()).sum();
+    /** From the first request on. Gaps and service times both shrink to 1/speed, so as many requests are ongoing as in the trace. */
+    private static Trace beginning(Trace trace, double speed, int seconds) {
+        Trace.Builder played = new Trace.Builder();
+        double start = trace.arrival(0);
+        for (int i = 0; i < trace.size() && trace.arrival(i) - start < seconds * speed; i++) {
+            if (i == MOST_REPLAYED) {
+                throw BadInput.of(
+                        "--trace", "must have at most " + MOST_REPLAYED + " requests in the time replayed", "more");
+            }
+            played.add((trace.arrival(i) - start) / speed, trace.service(i) / speed);
+        }
+        return played.build();
     }
 }

@@ -27,7 +27,7 @@ final class MemberMain {
                 Optional.empty(),
                 path(arguments[7]));
         ActorSystem<Void> system =
-                DemoNode.start(options, DemoNode.workload(options, said -> {}), part, port, seedPort);
+                DemoNode.start(options, DemoNode.workload(options, said -> {}), part, port, seedPort, Map.of());
         while (System.in.read() >= 0) {
             // only the end of the input counts
         }

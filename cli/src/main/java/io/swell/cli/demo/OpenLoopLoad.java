@@ -3,17 +3,14 @@ package io.swell.cli.demo;
 import io.swell.Swell;
 import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
 import io.swell.handle.DeploymentHandle;
-import io.swell.handle.RequestFailure;
 import io.swell.node.demo.WorkDone;
 import io.swell.node.demo.WorkRequest;
-import io.swell.shared.protocol.RequestOutcome;
+import io.swell.simulator.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process's share of the load, through its own handles. Open-loop: requests are sent at their scheduled times,
@@ -21,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenLoopLoad {
 
-    private record Stream(List<DeploymentHandle<WorkRequest, WorkDone>> handles, ArrivalSchedule schedule) {}
+    private record Stream(List<DeploymentHandle<WorkRequest, WorkDone>> handles, Trace schedule) {}
 
     private final List<Stream> streams = new ArrayList<>();
-    private final DemoCounters counters = new DemoCounters();
+    private final AtomicReference<OutcomeCounts> counts = new AtomicReference<>(OutcomeCounts.ZERO);
+    private final int part;
     private final int handles;
     private final AtomicInteger unsent;
     private boolean begun;
@@ -33,10 +31,10 @@ final class OpenLoopLoad {
      * A load that has not started.
      *
      * @param part which share of the workload this is, from 0
-     * @param parts how many shares there are
+     *
      * @param handles of this process, distributed over the deployments; at least one each
      */
-    OpenLoopLoad(Swell swell, DemoWorkload workload, int part, int parts, int handles) {
+    OpenLoopLoad(Swell swell, DemoWorkload workload, int part, int handles) {
         List<DeploymentLoad> loads = workload.loads();
         int opened = 0;
         for (int i = 0; i < loads.size(); i++) {
@@ -46,9 +44,10 @@ final class OpenLoopLoad {
             for (int n = 0; n < count; n++) {
                 own.add(swell.handle(load.deployment().name(), WorkRequest.class, WorkDone.class));
             }
-            streams.add(new Stream(own, load.schedule().share(part, parts)));
+            streams.add(new Stream(own, load.schedule()));
             opened += count;
         }
+        this.part = part;
         this.handles = opened;
         this.unsent = new AtomicInteger(streams.size());
     }
@@ -58,7 +57,7 @@ final class OpenLoopLoad {
     }
 
     OutcomeCounts counts() {
-        return counters.read();
+        return counts.get();
     }
 
     boolean isSent() {
@@ -79,30 +78,19 @@ final class OpenLoopLoad {
     }
 
     private void send(Stream stream, long startNanos) {
-        ArrivalSchedule schedule = stream.schedule();
-        for (int i = 0; i < schedule.size(); i++) {
-            long dueNanos = startNanos + TimeUnit.MICROSECONDS.toNanos(schedule.arrivalMicros(i));
+        Trace schedule = stream.schedule();
+        for (int i = part; i < schedule.size(); i += DemoNode.PROCESSES) {
+            long dueNanos = startNanos + Math.round(schedule.arrival(i) * 1e9);
             for (long wait = dueNanos - System.nanoTime(); wait > 0; wait = dueNanos - System.nanoTime()) {
                 LockSupport.parkNanos(wait);
             }
-            call(stream.handles().get(i % stream.handles().size()), new WorkRequest(schedule.serviceMicros(i)));
+            counts.accumulateAndGet(OutcomeCounts.SENT, OutcomeCounts::plus);
+            var unused = stream.handles()
+                    .get(i / DemoNode.PROCESSES % stream.handles().size())
+                    .call(new WorkRequest(Math.round(schedule.service(i) * 1e6)))
+                    .whenComplete((done, failure) ->
+                            counts.accumulateAndGet(OutcomeCounts.ended(failure), OutcomeCounts::plus));
         }
         unsent.decrementAndGet();
-    }
-
-    private void call(DeploymentHandle<WorkRequest, WorkDone> handle, WorkRequest request) {
-        counters.sent();
-        var unused = handle.call(request).whenComplete((done, failure) -> count(done, failure));
-    }
-
-    private void count(@Nullable WorkDone done, @Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
-        if (done != null) {
-            counters.ended(new RequestOutcome.Completed(done));
-        } else if (cause instanceof RequestFailure known) {
-            counters.ended(known.failure());
-        } else {
-            counters.broke();
-        }
     }
 }

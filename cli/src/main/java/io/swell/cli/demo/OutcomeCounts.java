@@ -1,6 +1,10 @@
 package io.swell.cli.demo;
 
+import io.swell.handle.RequestFailure;
 import io.swell.node.demo.DemoMessage;
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests of one or several drivers by outcome.
@@ -15,6 +19,18 @@ public record OutcomeCounts(long sent, long completed, long rejected, long expir
         implements DemoMessage {
 
     public static final OutcomeCounts ZERO = new OutcomeCounts(0, 0, 0, 0, 0);
+
+    static final OutcomeCounts SENT = new OutcomeCounts(1, 0, 0, 0, 0);
+
+    /** The end of one call, with this failure or none. */
+    static OutcomeCounts ended(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+        Object outcome = cause instanceof RequestFailure known ? known.failure() : cause;
+        int completed = failure == null ? 1 : 0;
+        int rejected = outcome instanceof RequestOutcome.Rejected ? 1 : 0;
+        int expired = outcome instanceof RequestOutcome.Expired ? 1 : 0;
+        return new OutcomeCounts(0, completed, rejected, expired, 1 - completed - rejected - expired);
+    }
 
     public OutcomeCounts plus(OutcomeCounts other) {
         return new OutcomeCounts(

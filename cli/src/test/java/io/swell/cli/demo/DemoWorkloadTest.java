@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
+import io.swell.shared.id.DeploymentId;
+import io.swell.simulator.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,32 +96,29 @@ class DemoWorkloadTest {
         assertThat(fingerprint(7)).isEqualTo(fingerprint(7)).isNotEqualTo(fingerprint(8));
     }
 
-    private static List<Long> fingerprint(long seed) {
+    private static List<Double> fingerprint(long seed) {
         return DemoWorkload.builtIn(60, seed).loads().stream()
                 .flatMap(load -> IntStream.range(0, load.schedule().size())
-                        .mapToObj(i -> load.schedule().arrivalMicros(i) * 1_000_000
-                                + load.schedule().serviceMicros(i)))
+                        .mapToObj(i -> load.schedule().arrival(i) * 1_000_000
+                                + load.schedule().service(i)))
                 .toList();
     }
 
     @Test
     void theDrawnLoadMatchesItsShape() {
-        SampleDeployment sample = new SampleDeployment("x", LoadShape.wave(1, 5, 1), 5, 50_000, 150_000);
+        var sample = new DemoWorkload.Sample("x", LoadShape.wave(1, 5, 1), 5, 0.05, 0.15);
 
-        ArrivalSchedule schedule = sample.draw(2_000, new java.util.SplittableRandom(1));
+        Trace schedule = sample.draw(2_000, new java.util.SplittableRandom(1));
 
-        double work = IntStream.range(0, schedule.size())
-                .mapToLong(schedule::serviceMicros)
-                .sum();
-        assertThat(work / 2_000e6).as("mean ongoing").isCloseTo(3, within(0.1));
+        assertThat(schedule.work() / 2_000).as("mean ongoing").isCloseTo(3, within(0.1));
     }
 
     @Test
     void serviceTimesAreBetween50And400Milliseconds() {
         for (DeploymentLoad load : DemoWorkload.builtIn(60, 1).loads()) {
             for (int i = 0; i < load.schedule().size(); i++) {
-                assertThat(load.schedule().serviceMicros(i)).isBetween(50_000L, 400_000L);
-                assertThat(load.schedule().arrivalMicros(i)).isBetween(0L, 60_000_000L - 1);
+                assertThat(load.schedule().service(i)).isBetween(0.05, 0.4);
+                assertThat(load.schedule().arrival(i)).isBetween(0.0, 60.0);
             }
         }
     }
@@ -128,20 +127,20 @@ class DemoWorkloadTest {
     @Test
     void allProcessesReplayTheSameRequests(@TempDir Path folder) throws IOException {
         Path trace = Files.writeString(folder.resolve("t.csv"), "second,requests\n7,200\n9,300\n");
-        ArrivalSchedule first = replay(trace, 3);
+        Trace first = replay(trace, 3);
         Path table = folder.resolve("members.csv");
 
-        first.write(table);
+        new DeploymentLoad(new DeploymentId("replay"), first).write(table);
 
-        ArrivalSchedule other = replay(table, 1);
+        Trace other = replay(table, 1);
         assertThat(other.size()).isEqualTo(500);
         for (int i = 0; i < other.size(); i++) {
-            assertThat(other.serviceMicros(i)).isEqualTo(first.serviceMicros(i));
-            assertThat(other.arrivalMicros(i)).isEqualTo(first.arrivalMicros(i));
+            assertThat(other.service(i)).isCloseTo(first.service(i), within(1e-6));
+            assertThat(other.arrival(i)).isCloseTo(first.arrival(i), within(1e-6));
         }
     }
 
-    private static ArrivalSchedule replay(Path trace, double speed) {
+    private static Trace replay(Path trace, double speed) {
         return DemoWorkload.replay(trace, Map.of(), speed, 60, 1, warning -> {})
                 .loads()
                 .get(0)
@@ -156,11 +155,11 @@ class DemoWorkloadTest {
         DemoWorkload workload = DemoWorkload.replay(trace, Map.of("service_ms", "took"), 5, 60, 1, said::add);
 
         assertThat(said).containsExactly(trace + ": 3 requests in 300 s; one request a line");
-        assertThat(workload.requests())
+        assertThat(workload.loads().get(0).schedule().size())
                 .as("requests within the time that is replayed")
                 .isEqualTo(2);
-        assertThat(workload.loads().get(0).schedule().serviceMicros(1)).isEqualTo(400_000);
-        assertThat(workload.loads().get(0).schedule().arrivalMicros(1)).isEqualTo(2_000_000);
+        assertThat(workload.loads().get(0).schedule().service(1)).isEqualTo(0.4);
+        assertThat(workload.loads().get(0).schedule().arrival(1)).isEqualTo(2.0);
         Config config = ConfigFactory.parseResources(workload.configuration());
         assertThat(config.getConfig("swell.deployments").root().keySet())
                 .containsExactly(workload.loads().get(0).deployment().name());

@@ -1,6 +1,7 @@
 package io.swell.cli.demo;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.simulator.Trace;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class ScalingSketch {
     private final List<Integer> targets = new ArrayList<>();
 
     /** Computes the targets over time with the limits of a deployment's configuration. */
-    ScalingSketch(ArrivalSchedule schedule, int seconds, Limits limits) {
+    ScalingSketch(Trace schedule, int seconds, Limits limits) {
         double[] ongoing = ongoing(schedule, seconds);
         int window = (int) (limits.lookBackSeconds * 1000 / STEP_MILLIS);
         int target = limits.min;
@@ -81,11 +82,11 @@ final class ScalingSketch {
     }
 
     /** Mean requests in service in each step, as if none ever waited. */
-    private static double[] ongoing(ArrivalSchedule schedule, int seconds) {
+    private static double[] ongoing(Trace schedule, int seconds) {
         double[] ongoing = new double[seconds * 1000 / STEP_MILLIS];
         for (int i = 0; i < schedule.size(); i++) {
-            double from = schedule.arrivalMicros(i) / 1e3 / STEP_MILLIS;
-            double to = from + schedule.serviceMicros(i) / 1e3 / STEP_MILLIS;
+            double from = schedule.arrival(i) * 1e3 / STEP_MILLIS;
+            double to = from + schedule.service(i) * 1e3 / STEP_MILLIS;
             for (int step = (int) from; step < to && step < ongoing.length; step++) {
                 ongoing[step] += Math.min(to, step + 1) - Math.max(from, step);
             }
