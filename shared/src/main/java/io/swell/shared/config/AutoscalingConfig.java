@@ -209,33 +209,26 @@ public record AutoscalingConfig(
     /** Reads the content of {@code autoscaling}. */
     static Optional<AutoscalingConfig> read(ConfigSection section) {
         Optional<ServiceLevelConfig> slo = ServiceLevelConfig.read(section.section("slo"));
-        Optional<PanicWindowConfig> panic = PanicWindowConfig.read(section.section("panic-window"));
-        Optional<TargetTrackingConfig> tracking = TargetTrackingConfig.read(section.section("target-tracking"));
-        Optional<OverlayConfig> overlays = OverlayConfig.read(section);
         Optional<BacklogConfig> backlog = BacklogConfig.read(section.section("backlog"));
         return section.build(() -> new AutoscalingConfig(
-                        section.wholeNumber("min-replicas"),
-                        section.optionalWholeNumber("initial-replicas"),
-                        section.wholeNumber("max-replicas"),
-                        section.number("target-ongoing-requests"),
-                        section.duration("look-back-period"),
-                        section.duration("upscale-delay"),
-                        section.duration("downscale-delay"),
-                        section.optionalDuration("downscale-to-zero-delay"),
-                        section.number("upscaling-factor"),
-                        section.number("downscaling-factor"),
-                        section.read("aggregation-function", AggregationFunction.TYPE),
-                        section.optional("policy", ValueType.TEXT).orElseGet(() -> usual(slo, backlog)),
-                        slo.orElse(ServiceLevelConfig.STAND_IN),
-                        panic.orElse(PanicWindowConfig.DEFAULT),
-                        tracking.orElse(TargetTrackingConfig.DEFAULT),
-                        overlays.orElse(OverlayConfig.NONE),
-                        section.read("downscale-to-recent-peak", ValueType.TRUTH),
-                        backlog.orElse(BacklogConfig.DEFAULT)))
-                .filter(config -> slo.isPresent()
-                        && panic.isPresent()
-                        && tracking.isPresent()
-                        && overlays.isPresent()
-                        && backlog.isPresent());
+                section.wholeNumber("min-replicas"),
+                section.optionalWholeNumber("initial-replicas"),
+                section.wholeNumber("max-replicas"),
+                section.number("target-ongoing-requests"),
+                section.duration("look-back-period"),
+                section.duration("upscale-delay"),
+                section.duration("downscale-delay"),
+                section.optionalDuration("downscale-to-zero-delay"),
+                section.number("upscaling-factor"),
+                section.number("downscaling-factor"),
+                section.read("aggregation-function", AggregationFunction.TYPE),
+                section.optional("policy", ValueType.TEXT).orElseGet(() -> usual(slo, backlog)),
+                section.part(slo, ServiceLevelConfig.STAND_IN),
+                section.part(PanicWindowConfig.read(section.section("panic-window")), PanicWindowConfig.DEFAULT),
+                section.part(
+                        TargetTrackingConfig.read(section.section("target-tracking")), TargetTrackingConfig.DEFAULT),
+                section.part(OverlayConfig.read(section), OverlayConfig.NONE),
+                section.read("downscale-to-recent-peak", ValueType.TRUTH),
+                section.part(backlog, BacklogConfig.DEFAULT)));
     }
 }

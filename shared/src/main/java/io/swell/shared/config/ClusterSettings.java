@@ -18,16 +18,10 @@ import java.util.Optional;
  */
 public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stateFolder) {
 
-    private static final int LARGEST = 1_000;
-
     public ClusterSettings {
         new Require()
-                .that(size >= 1 && size <= LARGEST, "size", "must be from 1 to 1000", size)
-                .that(
-                        stateFolder.map(it -> !it.toString().isBlank()).orElse(true),
-                        "state-folder",
-                        "must not be blank",
-                        stateFolder.map(it -> "'" + it + "'").orElse(""))
+                .between(1, 1_000, "size", size)
+                .notBlank("state-folder", stateFolder)
                 .orThrow();
     }
 

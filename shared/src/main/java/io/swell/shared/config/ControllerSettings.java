@@ -37,11 +37,7 @@ public record ControllerSettings(
                 .timer("control-loop-interval", controlLoopInterval)
                 .timer("evaluation-interval", evaluationInterval)
                 .timer("report-expiry", reportExpiry)
-                .that(
-                        decisionHistory >= 1 && decisionHistory <= 1_000,
-                        "decision-history",
-                        "must be from 1 to 1000",
-                        decisionHistory)
+                .between(1, 1_000, "decision-history", decisionHistory)
                 .timer("order-timeout", orderTimeout)
                 .timer("start-backoff-min", startBackoffMin)
                 .timer("start-backoff-max", startBackoffMax)

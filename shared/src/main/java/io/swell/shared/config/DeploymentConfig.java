@@ -94,21 +94,17 @@ public record DeploymentConfig(
      */
     static Optional<DeploymentConfig> read(DeploymentId id, ConfigSection section) {
         section.require(section.wholeNumber("replicas") >= 1, "replicas", "must be at least 1");
-        Optional<ResourceAmounts> resources = ResourceAmounts.read(section.section("resources"), Map.of());
-        Optional<AutoscalingConfig> autoscaling = AutoscalingConfig.read(section.section("autoscaling"));
-        Optional<RoutingConfig> routing = RoutingConfig.read(section);
         return section.build(() -> new DeploymentConfig(
-                        id,
-                        section.text("handler"),
-                        section.section("handler-config").freeForm().render(ConfigRenderOptions.concise()),
-                        section.wholeNumber("max-ongoing-requests"),
-                        section.wholeNumber("max-queued-requests"),
-                        resources.orElse(ResourceAmounts.NONE),
-                        section.duration("graceful-shutdown-timeout"),
-                        section.optionalDuration("abandoned-request-timeout"),
-                        routing.orElse(RoutingConfig.DEFAULT),
-                        autoscaling.orElse(AutoscalingConfig.STAND_IN),
-                        section.read("hosted", ValueType.TRUTH)))
-                .filter(config -> resources.isPresent() && routing.isPresent() && autoscaling.isPresent());
+                id,
+                section.text("handler"),
+                section.section("handler-config").freeForm().render(ConfigRenderOptions.concise()),
+                section.wholeNumber("max-ongoing-requests"),
+                section.wholeNumber("max-queued-requests"),
+                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE),
+                section.duration("graceful-shutdown-timeout"),
+                section.optionalDuration("abandoned-request-timeout"),
+                section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT),
+                section.part(AutoscalingConfig.read(section.section("autoscaling")), AutoscalingConfig.STAND_IN),
+                section.read("hosted", ValueType.TRUTH)));
     }
 }

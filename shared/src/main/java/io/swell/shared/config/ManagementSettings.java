@@ -30,10 +30,6 @@ public record ManagementSettings(
     private static final Pattern LOOPBACK =
             Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|\\[::1]", Pattern.CASE_INSENSITIVE);
 
-    private static final int HIGHEST_PORT = 65_535;
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
-
     public ManagementSettings {
         new Require()
                 .notBlank("host", host)
@@ -44,17 +40,9 @@ public record ManagementSettings(
                         host,
                         "token-file",
                         "i-know-this-is-open")
-                .that(port >= 0 && port <= HIGHEST_PORT, "port", "must be from 0 to 65535", port)
-                .that(
-                        controllerTimeout.compareTo(SHORTEST) >= 0 && controllerTimeout.compareTo(LONGEST) <= 0,
-                        "controller-timeout",
-                        "must be from 100ms to 30s",
-                        controllerTimeout)
-                .that(
-                        tokenFile.map(it -> !it.toString().isBlank()).orElse(true),
-                        "token-file",
-                        "must not be blank",
-                        "''")
+                .between(0, 65_535, "port", port)
+                .between("100ms", "30s", "controller-timeout", controllerTimeout)
+                .notBlank("token-file", tokenFile)
                 .orThrow();
     }
 

@@ -27,11 +27,7 @@ public record MetricsPusherSettings(
                 .timer("interval", interval)
                 .timer("ack-timeout", ackTimeout)
                 .timer("urgent-interval", urgentInterval)
-                .that(
-                        urgentGrowthFactor > 1 && Double.isFinite(urgentGrowthFactor),
-                        "urgent-growth-factor",
-                        "must be above 1 and finite",
-                        urgentGrowthFactor)
+                .aboveOne("urgent-growth-factor", urgentGrowthFactor)
                 .that(
                         maxPartBytes >= SMALLEST_PART && maxPartBytes <= LARGEST_PART,
                         "max-part-bytes",

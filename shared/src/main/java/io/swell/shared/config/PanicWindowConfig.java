@@ -24,7 +24,6 @@ public record PanicWindowConfig(
         Duration scaleDownDelay) {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofHours(1);
 
     /** The defaults of Knative. */
     public static final PanicWindowConfig DEFAULT =
@@ -32,38 +31,18 @@ public record PanicWindowConfig(
 
     public PanicWindowConfig {
         new Require()
-                .that(isWindow(stableWindow), "stable-window", "must be from 1s to 1h", stableWindow)
+                .between("1s", "1h", "stable-window", stableWindow)
                 .that(
-                        isWindow(panicWindow) && panicWindow.compareTo(stableWindow) <= 0,
+                        panicWindow.compareTo(SHORTEST) >= 0 && panicWindow.compareTo(stableWindow) <= 0,
                         "panic-window",
                         "must be from 1s to stable-window",
                         panicWindow,
                         "stable-window")
-                .that(
-                        panicThreshold > 1 && Double.isFinite(panicThreshold),
-                        "panic-threshold",
-                        "must be above 1 and finite",
-                        panicThreshold)
-                .that(
-                        maxScaleUpRate > 1 && Double.isFinite(maxScaleUpRate),
-                        "max-scale-up-rate",
-                        "must be above 1 and finite",
-                        maxScaleUpRate)
-                .that(
-                        maxScaleDownRate > 1 && Double.isFinite(maxScaleDownRate),
-                        "max-scale-down-rate",
-                        "must be above 1 and finite",
-                        maxScaleDownRate)
-                .that(
-                        !scaleDownDelay.isNegative() && scaleDownDelay.compareTo(LONGEST) <= 0,
-                        "scale-down-delay",
-                        "must be from 0 to 1h",
-                        scaleDownDelay)
+                .aboveOne("panic-threshold", panicThreshold)
+                .aboveOne("max-scale-up-rate", maxScaleUpRate)
+                .aboveOne("max-scale-down-rate", maxScaleDownRate)
+                .between("0", "1h", "scale-down-delay", scaleDownDelay)
                 .orThrow();
-    }
-
-    private static boolean isWindow(Duration window) {
-        return window.compareTo(SHORTEST) >= 0 && window.compareTo(LONGEST) <= 0;
     }
 
     static Optional<PanicWindowConfig> read(ConfigSection section) {

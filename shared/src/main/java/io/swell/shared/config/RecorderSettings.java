@@ -17,23 +17,13 @@ import java.util.Optional;
  */
 public record RecorderSettings(Optional<Path> file, Duration interval, Duration flushInterval, long maxBytes) {
 
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
     /** Each half must hold the largest possible block. */
     private static final long LEAST_BYTES = 2L << 20;
 
     public RecorderSettings {
         new Require()
-                .that(
-                        file.map(it -> !it.toString().isBlank()).orElse(true),
-                        "file",
-                        "must not be blank",
-                        file.map(it -> "'" + it + "'").orElse(""))
-                .that(
-                        interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0,
-                        "interval",
-                        "must be from 100ms to 1m",
-                        interval)
+                .notBlank("file", file)
+                .between("100ms", "1m", "interval", interval)
                 .timer("flush-interval", flushInterval)
                 .that(maxBytes >= LEAST_BYTES, "max-bytes", "must be at least 2MiB", maxBytes)
                 .orThrow();

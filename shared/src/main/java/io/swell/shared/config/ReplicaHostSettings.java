@@ -34,12 +34,10 @@ public record ReplicaHostSettings(
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */
     static Optional<ReplicaHostSettings> read(ConfigSection section) {
         section.permit("user-code-dispatcher");
-        Optional<ResourceAmounts> resources = ResourceAmounts.read(section.section("resources"), AUTO);
         return section.build(() -> new ReplicaHostSettings(
-                        resources.orElse(ResourceAmounts.NONE),
-                        section.duration("report-interval"),
-                        section.text("dispatcher"),
-                        section.duration("replacement-timeout")))
-                .filter(settings -> resources.isPresent());
+                section.part(ResourceAmounts.read(section.section("resources"), AUTO), ResourceAmounts.NONE),
+                section.duration("report-interval"),
+                section.text("dispatcher"),
+                section.duration("replacement-timeout")));
     }
 }

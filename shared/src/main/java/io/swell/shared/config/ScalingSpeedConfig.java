@@ -50,8 +50,6 @@ public record ScalingSpeedConfig(
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     public record Step(OptionalInt replicas, OptionalInt percent, Duration period) {
 
-        private static final Duration LONGEST = Duration.ofMinutes(30);
-
         public Step {
             new Require()
                     .that(
@@ -62,11 +60,7 @@ public record ScalingSpeedConfig(
                             "percent")
                     .atLeast(1, "replicas", replicas.orElse(1))
                     .atLeast(1, "percent", percent.orElse(1))
-                    .that(
-                            period.compareTo(Duration.ofSeconds(1)) >= 0 && period.compareTo(LONGEST) <= 0,
-                            "period",
-                            "must be from 1s to 30m",
-                            period)
+                    .between("1s", "30m", "period", period)
                     .orThrow();
         }
 
@@ -77,8 +71,6 @@ public record ScalingSpeedConfig(
                     section.duration("period")));
         }
     }
-
-    private static final Duration LONGEST_WINDOW = Duration.ofHours(1);
 
     /** Upscales at once, by four replicas or 100 % in 15 s, whichever is more. */
     public static final ScalingSpeedConfig DEFAULT_UP = new ScalingSpeedConfig(
@@ -100,22 +92,16 @@ public record ScalingSpeedConfig(
         steps = List.copyOf(steps);
         new Require()
                 .that(tolerance >= 0 && tolerance < 1, "tolerance", "must be from 0 to below 100 %", tolerance)
-                .that(
-                        !stabilizationWindow.isNegative() && stabilizationWindow.compareTo(LONGEST_WINDOW) <= 0,
-                        "stabilization-window",
-                        "must be from 0 to 1h",
-                        stabilizationWindow)
+                .between("0", "1h", "stabilization-window", stabilizationWindow)
                 .that(!steps.isEmpty(), "policies", "must hold at least one", "[]")
                 .orThrow();
     }
 
     static Optional<ScalingSpeedConfig> read(ConfigSection section) {
-        Optional<List<Step>> steps = section.list("policies", Step::read);
         return section.build(() -> new ScalingSpeedConfig(
-                        section.read("tolerance", ValueType.SHARE),
-                        section.duration("stabilization-window"),
-                        section.read("select-policy", Select.TYPE),
-                        steps.orElse(DEFAULT_UP.steps)))
-                .filter(config -> steps.isPresent());
+                section.read("tolerance", ValueType.SHARE),
+                section.duration("stabilization-window"),
+                section.read("select-policy", Select.TYPE),
+                section.part(section.list("policies", Step::read), DEFAULT_UP.steps)));
     }
 }

@@ -32,16 +32,11 @@ public record ScheduleWindow(
         OptionalInt maxReplicas) {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);
-    private static final Duration LONGEST = Duration.ofDays(366);
 
     public ScheduleWindow {
         new Require()
                 .that(isCron(cron), "cron", RecurringWindow.CRON_RULE, cron)
-                .that(
-                        duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0,
-                        "duration",
-                        "must be from 1m to 366d",
-                        duration)
+                .between("1m", "366d", "duration", duration)
                 .atLeast(0, "min-replicas", minReplicas.orElse(0))
                 .that(
                         minReplicas.isPresent() || maxReplicas.isPresent(),

@@ -14,30 +14,18 @@ import java.util.Optional;
  */
 public record TargetTrackingConfig(Duration syncPeriod, ScalingSpeedConfig scaleUp, ScalingSpeedConfig scaleDown) {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofHours(1);
-
     /** The defaults of Kubernetes' HorizontalPodAutoscaler. */
     public static final TargetTrackingConfig DEFAULT = new TargetTrackingConfig(
             Duration.ofSeconds(15), ScalingSpeedConfig.DEFAULT_UP, ScalingSpeedConfig.DEFAULT_DOWN);
 
     public TargetTrackingConfig {
-        new Require()
-                .that(
-                        syncPeriod.compareTo(SHORTEST) >= 0 && syncPeriod.compareTo(LONGEST) <= 0,
-                        "sync-period",
-                        "must be from 1s to 1h",
-                        syncPeriod)
-                .orThrow();
+        new Require().between("1s", "1h", "sync-period", syncPeriod).orThrow();
     }
 
     static Optional<TargetTrackingConfig> read(ConfigSection section) {
-        Optional<ScalingSpeedConfig> up = ScalingSpeedConfig.read(section.section("scale-up"));
-        Optional<ScalingSpeedConfig> down = ScalingSpeedConfig.read(section.section("scale-down"));
         return section.build(() -> new TargetTrackingConfig(
-                        section.duration("sync-period"),
-                        up.orElse(ScalingSpeedConfig.DEFAULT_UP),
-                        down.orElse(ScalingSpeedConfig.DEFAULT_DOWN)))
-                .filter(config -> up.isPresent() && down.isPresent());
+                section.duration("sync-period"),
+                section.part(ScalingSpeedConfig.read(section.section("scale-up")), ScalingSpeedConfig.DEFAULT_UP),
+                section.part(ScalingSpeedConfig.read(section.section("scale-down")), ScalingSpeedConfig.DEFAULT_DOWN)));
     }
 }

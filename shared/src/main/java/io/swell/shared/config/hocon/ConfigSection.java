@@ -47,6 +47,7 @@ public final class ConfigSection {
     private final List<ConfigProblem> problems;
     private final Set<String> known = new TreeSet<>();
     private final Set<String> unreadable = new TreeSet<>();
+    private boolean lacksPart;
 
     /**
      * @param effective {@code declared} over its defaults
@@ -158,6 +159,12 @@ public final class ConfigSection {
         return read.size() == elements.size() ? Optional.of(read) : Optional.empty();
     }
 
+    /** A part that was read by itself. If that failed, the stand-in lets the rest be checked, and {@link #build} returns nothing. */
+    public <T> T part(Optional<T> read, T standIn) {
+        lacksPart |= read.isEmpty();
+        return read.orElse(standIn);
+    }
+
     /** All keys, in order of name. */
     public Set<String> keys() {
         return new TreeSet<>(effective.keySet());
@@ -190,7 +197,7 @@ public final class ConfigSection {
         Optional<T> built = Optional.empty();
         try {
             T made = record.get();
-            built = unreadable.isEmpty() ? Optional.of(made) : Optional.empty();
+            built = unreadable.isEmpty() && !lacksPart ? Optional.of(made) : Optional.empty();
         } catch (BrokenRules broken) {
             reportMistakes(broken.rules());
         }

@@ -2,10 +2,13 @@ package io.swell.shared.config.hocon;
 
 import io.swell.shared.config.DurationText;
 import io.swell.shared.config.hocon.Require.BrokenRule;
+import io.swell.shared.input.WrittenDuration;
 import java.io.Serial;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -47,8 +50,28 @@ public final class Require {
         return that(!value.isBlank(), key, "must not be blank", "'" + value + "'");
     }
 
+    public Require notBlank(String key, Optional<Path> file) {
+        return file.map(path -> notBlank(key, path.toString())).orElse(this);
+    }
+
     public Require notNegative(String key, Duration value) {
         return that(!value.isNegative(), key, "must not be negative", value);
+    }
+
+    /** A factor that makes a number larger. */
+    public Require aboveOne(String key, double value) {
+        return that(value > 1 && Double.isFinite(value), key, "must be above 1 and finite", value);
+    }
+
+    public Require between(int least, int most, String key, int value) {
+        return that(value >= least && value <= most, key, "must be from " + least + " to " + most, value);
+    }
+
+    /** Limits are written as in a configuration, such as {@code 100ms}. */
+    public Require between(String least, String most, String key, Duration value) {
+        boolean fits = value.compareTo(WrittenDuration.parse(least).orElseThrow()) >= 0
+                && value.compareTo(WrittenDuration.parse(most).orElseThrow()) <= 0;
+        return that(fits, key, "must be from " + least + " to " + most, value);
     }
 
     /** A period of measurement, of at least a millisecond. */
