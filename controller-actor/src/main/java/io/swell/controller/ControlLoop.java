@@ -7,13 +7,17 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt;
+import io.swell.controller.load.Receipt.RefusedEntry;
 import io.swell.controller.saved.SavedTexts;
+import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.transport.PayloadChannel;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
@@ -23,6 +27,9 @@ import org.slf4j.Logger;
  * nothing.
  */
 public final class ControlLoop {
+
+    /** Invalid entries of one report that are logged one by one. */
+    private static final int MOST_LOGGED = 10;
 
     private final ControllerState state;
     private final Autoscaler autoscaler;
@@ -58,7 +65,7 @@ public final class ControlLoop {
         MetricsReport report = message.report();
         Receipt.Filed filed = autoscaler.load().record(report, nowMicros);
         state.status().count(report, filed);
-        ControllerLog.refusedEntries(log, report.process(), filed.refused());
+        logRefused(report.process(), filed.refused());
         if (!(filed.receipt() instanceof Receipt.Stranger)) {
             state.routing().reported(report, message.directory(), nowMicros);
         }
@@ -88,7 +95,7 @@ public final class ControlLoop {
 
     private void decide(long nowMicros) {
         for (Autoscaler.Change change : autoscaler.decide(nowMicros)) {
-            ControllerLog.scaled(log, change);
+            log.info("{} {}", change.deployment(), DecisionText.of(change.decision()));
             state.status().count(change.decision());
             deployer.grant(change.deployment(), change.decision().target(), nowMicros);
         }
@@ -99,7 +106,11 @@ public final class ControlLoop {
         if (host == null) {
             return; // The order is repeated after the host's next report.
         }
-        ControllerLog.orders(log, operation);
+        log.debug(
+                "Sent an order to a replica host. order={} replica={} host={}",
+                operation.getClass().getSimpleName(),
+                operation.replica(),
+                operation.host());
         if (operation instanceof ReplicaOperation.Start start) {
             DeploymentConfig config = state.specs()
                     .config(start.replica().deployment(), start.template().version());
@@ -129,5 +140,22 @@ public final class ControlLoop {
             hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
         }
         return hasChanged;
+    }
+
+    /** A broken sender repeats its mistake in every entry and interval; a few messages are enough. */
+    private void logRefused(ProcessId process, List<RefusedEntry> entries) {
+        for (RefusedEntry entry : entries.subList(0, Math.min(MOST_LOGGED, entries.size()))) {
+            log.warn(
+                    "Ignored an invalid entry of a load report; the other entries count. process={} deployment={} rule={}",
+                    process,
+                    entry.deployment(),
+                    entry.rule());
+        }
+        if (entries.size() > MOST_LOGGED) {
+            log.warn(
+                    "Ignored more invalid entries of that load report. process={} more={}",
+                    process,
+                    entries.size() - MOST_LOGGED);
+        }
     }
 }

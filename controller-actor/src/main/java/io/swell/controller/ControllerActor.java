@@ -33,6 +33,7 @@ import io.swell.controller.saved.TermAcquisition;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
@@ -192,7 +193,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             membership.joined(present, false);
         }
         Recall.watch(context, deployments.deployed());
-        ControllerLog.recalled(context.getLog(), deployments.overFile(), deployments.unusable());
+        logRecalled(deployments.overFile(), deployments.unusable());
         deployer.deployAll(nowMicros);
         trials.update();
         arm(nowMicros);
@@ -201,7 +202,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .receptionist()
                 .tell(Receptionist.register(
                         ServiceKeys.FIND_REMOVED, context.getSelf().narrow()));
-        ControllerLog.began(context.getLog(), term);
+        context.getLog().info("This controller decides from now on. term={} holder={}", term.number(), term.holder());
     }
 
     @Override
@@ -228,12 +229,26 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(Turns.RoundOver.class, over -> onRoundOver())
                 .onMessage(Turns.Tick.class, tick -> onTick())
                 .onMessage(SayGoodbye.class, this::onSayGoodbye)
-                .onMessage(GetStatus.class, this::onGetStatus)
-                .onMessage(GetDeployment.class, this::onGetDeployment)
-                .onMessage(GetMetrics.class, this::onGetMetrics)
-                .onMessage(GetConfiguration.class, this::onGetConfiguration)
-                .onMessage(FindRemoved.class, this::onFindRemoved)
-                .onMessage(GetHosts.class, this::onGetHosts)
+                .onMessage(
+                        GetStatus.class,
+                        asked -> answer(
+                                asked.replyTo(),
+                                state.status().page(asked.from(), asked.decisions(), nowMicros(), state.pace())))
+                .onMessage(
+                        GetDeployment.class,
+                        asked -> answer(asked.replyTo(), state.status().deployment(asked.deployment(), nowMicros())))
+                .onMessage(
+                        GetMetrics.class,
+                        asked -> answer(asked.replyTo(), state.status().metrics(nowMicros(), state.pace())))
+                .onMessage(
+                        GetConfiguration.class,
+                        asked -> answer(asked.replyTo(), state.status().configuration(asked.deployment())))
+                .onMessage(
+                        FindRemoved.class,
+                        asked -> answer(asked.replyTo(), state.status().removed(asked.deployments())))
+                .onMessage(
+                        GetHosts.class,
+                        asked -> answer(asked.replyTo(), state.status().hosts(asked.after())))
                 .onMessage(PauseScaling.class, order -> onOrder(OperatorOrder.of(order), order.replyTo()))
                 .onMessage(ResumeScaling.class, order -> onOrder(OperatorOrder.of(order), order.replyTo()))
                 .onMessage(ScaleByHand.class, order -> onOrder(OperatorOrder.of(order), order.replyTo()))
@@ -261,7 +276,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
      * saved.
      */
     private Behavior<ControllerCommand> takeAnotherTerm(Term heard) {
-        ControllerLog.outranked(getContext().getLog(), term, heard);
+        getContext()
+                .getLog()
+                .warn("Another process knows a higher term; taking a new one. term={} heard={}", term, heard);
         return beginAgain(heard);
     }
 
@@ -272,7 +289,13 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         if (newer.isEmpty()) {
             return this;
         }
-        ControllerLog.newerState(getContext().getLog(), changed.kind().inWords(), newer);
+        getContext()
+                .getLog()
+                .info(
+                        "Another node has newer {} than this controller; reading the saved state again. entries={} first={}",
+                        changed.kind().inWords(),
+                        newer.size(),
+                        firstTen(newer));
         return beginAgain(term);
     }
 
@@ -318,30 +341,6 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private Behavior<ControllerCommand> onSayGoodbye(SayGoodbye message) {
         membership.saidGoodbye(message.process(), nowMicros());
         return settleSoon();
-    }
-
-    private Behavior<ControllerCommand> onGetStatus(GetStatus asked) {
-        return answer(asked.replyTo(), state.status().page(asked.from(), asked.decisions(), nowMicros(), state.pace()));
-    }
-
-    private Behavior<ControllerCommand> onGetDeployment(GetDeployment asked) {
-        return answer(asked.replyTo(), state.status().deployment(asked.deployment(), nowMicros()));
-    }
-
-    private Behavior<ControllerCommand> onGetMetrics(GetMetrics asked) {
-        return answer(asked.replyTo(), state.status().metrics(nowMicros(), state.pace()));
-    }
-
-    private Behavior<ControllerCommand> onGetConfiguration(GetConfiguration asked) {
-        return answer(asked.replyTo(), state.status().configuration(asked.deployment()));
-    }
-
-    private Behavior<ControllerCommand> onFindRemoved(FindRemoved asked) {
-        return answer(asked.replyTo(), state.status().removed(asked.deployments()));
-    }
-
-    private Behavior<ControllerCommand> onGetHosts(GetHosts asked) {
-        return answer(asked.replyTo(), state.status().hosts(asked.after()));
     }
 
     private <T> Behavior<ControllerCommand> answer(ActorRef<T> replyTo, T answer) {
@@ -473,5 +472,28 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private long nowMicros() {
         return nanoTime.getAsLong() / 1_000;
+    }
+
+    private void logRecalled(List<DeploymentId> overFile, List<DeploymentId> unusable) {
+        if (!overFile.isEmpty()) {
+            getContext()
+                    .getLog()
+                    .info(
+                            "Applied configurations replace those in this node's file. deployments={} first={}",
+                            overFile.size(),
+                            firstTen(overFile));
+        }
+        if (!unusable.isEmpty()) {
+            getContext()
+                    .getLog()
+                    .warn(
+                            "Cannot read some applied configurations; using this node's file. deployments={} first={}",
+                            unusable.size(),
+                            firstTen(unusable));
+        }
+    }
+
+    private static List<?> firstTen(List<?> names) {
+        return names.subList(0, Math.min(10, names.size()));
     }
 }

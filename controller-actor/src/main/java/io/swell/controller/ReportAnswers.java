@@ -53,7 +53,12 @@ final class ReportAnswers {
             Duration wait = untilNext(report, nowMicros);
             answers.add(new Answer(message.pusher(), new PusherCommand.SnapshotNeeded(term, missing.sequence(), wait)));
         } else if (receipt instanceof Receipt.Unreadable unreadable) {
-            ControllerLog.unreadableReport(log, report, unreadable.why());
+            log.warn(
+                    "Ignored a load report that cannot be read; the process will send another. process={} sequence={}"
+                            + " rule={}",
+                    report.process(),
+                    report.sequence(),
+                    unreadable.why());
         }
         boolean mayWait = isInRound(report, nowMicros) && othersAreToCome(report, receipt);
         if (!mayWait) {

@@ -64,7 +64,7 @@ public final class RoutePublisher {
         if (routes.availability() != Availability.UNHEALTHY) {
             unhealthy.remove(routes.deployment());
         } else if (unhealthy.add(routes.deployment())) {
-            ControllerLog.unhealthy(log, routes.deployment(), routes.detail());
+            log.warn("Deployment is unhealthy. deployment={} why={}", routes.deployment(), routes.detail());
         }
     }
 }

@@ -36,7 +36,10 @@ final class ShortageLog {
         logged.retainAll(now);
         for (DeploymentId deployment : now) {
             if (before.contains(deployment) && fleet.canStart(deployment) && logged.add(deployment)) {
-                ControllerLog.noRoom(log, deployment, fleet.of(deployment).detail());
+                log.warn(
+                        "No node has room for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
+                        deployment,
+                        fleet.of(deployment).detail());
             }
         }
         before = now;

@@ -34,7 +34,9 @@ final class SilenceWatch {
     void check(long lateMicros, long nowMicros) {
         long expiryMicros = expiryMicros();
         if (lateMicros > expiryMicros) {
-            ControllerLog.wasPaused(log, lateMicros);
+            log.warn(
+                    "Controller was paused; downscaling waits until all processes have reported. paused={}ms",
+                    lateMicros / 1_000);
             pausedUntilMicros = nowMicros;
             distrust();
         }

@@ -1,5 +1,7 @@
 package io.swell.node.management;
 
+import static io.swell.node.management.ManagementEndpoint.LOG;
+
 import akka.event.LoggingAdapter;
 import akka.http.ParsingErrorHandler;
 import akka.http.javadsl.model.HttpResponse;
@@ -11,7 +13,8 @@ import io.swell.shared.input.RefusalTally;
 /** Answers malformed requests in JSON, like other refused ones. Only their number is logged; Akka would log each. */
 public final class MalformedRequests extends ParsingErrorHandler {
 
-    private static final RefusalTally TALLY = new RefusalTally(ManagementLog::malformed);
+    private static final RefusalTally TALLY = new RefusalTally(
+            requests -> LOG.warn("management refused requests that are not HTTP requests={}", requests));
 
     /** Called by Akka, for each connection. */
     public MalformedRequests() {}

@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP endpoint of a process. It limits connections, the size of requests, and the time until the first request of
@@ -29,6 +31,8 @@ import java.util.function.Function;
  * docs/adr/0070-management-at-any-node-on-loopback.md.
  */
 public final class ManagementEndpoint {
+
+    static final Logger LOG = LoggerFactory.getLogger(ManagementEndpoint.class);
 
     /** More than may be idle, so that a new connection is accepted while the oldest idle one is being closed. */
     private static final int MOST_CONNECTIONS = 128;
@@ -134,12 +138,24 @@ public final class ManagementEndpoint {
 
     private static void log(ManagementSettings settings, URI url, Throwable failure) {
         if (failure != null) {
-            ManagementLog.hasNoPort(settings.host(), settings.port(), failure);
+            LOG.warn(
+                    "swell.management.port must be free at {}, was: {}; this node runs without an endpoint cause=\"{}\"",
+                    settings.host(),
+                    settings.port(),
+                    root(failure).getMessage());
         } else if (ManagementSettings.isLoopback(settings.host())
                 || settings.tokenFile().isPresent()) {
-            ManagementLog.listens(url);
+            LOG.info("management listens url={}", url);
         } else {
-            ManagementLog.listensToAnybody(url);
+            LOG.warn("management is open to other machines without a token (swell.management.token-file) url={}", url);
         }
+    }
+
+    private static Throwable root(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
     }
 }

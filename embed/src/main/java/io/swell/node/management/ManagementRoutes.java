@@ -1,5 +1,7 @@
 package io.swell.node.management;
 
+import static io.swell.node.management.ManagementEndpoint.LOG;
+
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.HttpMethod;
 import akka.http.javadsl.model.HttpMethods;
@@ -21,6 +23,8 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.LogText;
+import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.OrderAnswer;
 import java.io.IOException;
@@ -352,7 +356,11 @@ final class ManagementRoutes {
         if (status(failure).equals(StatusCodes.BAD_REQUEST)) {
             return JsonResponses.error(StatusCodes.BAD_REQUEST, String.valueOf(failure.getMessage()));
         }
-        ManagementLog.failed(request.method().value(), request.getUri().path(), failure);
+        LOG.error(
+                "management failed to answer method={} path={}",
+                request.method().value(),
+                LogText.quoted(request.getUri().path()),
+                LoggedFailure.of(failure));
         return JsonResponses.error(StatusCodes.INTERNAL_SERVER_ERROR, "the node failed to answer; its log says more");
     }
 

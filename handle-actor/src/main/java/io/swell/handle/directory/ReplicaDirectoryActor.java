@@ -154,14 +154,27 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onRoutingUpdate(RoutingUpdate update) {
         if (held.refuses(update)) {
-            DirectoryLog.refused(update, held);
+            getContext()
+                    .getLog()
+                    .warn(
+                            "Ignored routes of a controller that was replaced. term={} version={} heldTerm={}",
+                            update.term(),
+                            update.version(),
+                            held.term());
             return this;
         }
         held = held.inTermOf(update);
         if (held.isContinuedBy(update)) {
             follow(update);
         } else {
-            DirectoryLog.gap(update, held);
+            getContext()
+                    .getLog()
+                    .info(
+                            "Ignored routes, since an earlier update is missing; the controller will send it again."
+                                    + " term={} version={} heldVersion={}",
+                            update.term(),
+                            update.version(),
+                            held.version());
         }
         listener.noteRouting(held.term(), held.version());
         return this;
@@ -173,15 +186,35 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         try {
             routes = reader.read(update);
         } catch (IllegalArgumentException e) {
-            DirectoryLog.unreadable(update, e);
+            getContext()
+                    .getLog()
+                    .error(
+                            "Ignored routes that cannot be decoded. term={} version={} why={}",
+                            update.term(),
+                            update.version(),
+                            e.toString());
             return;
         }
         if (knowsTheBaseOf(update, routes)) {
             apply(update, routes);
             held = held.with(update);
-            DirectoryLog.applied(update);
+            getContext()
+                    .getLog()
+                    .debug(
+                            "Applied routes. term={} version={} complete={} deployments={}",
+                            update.term(),
+                            update.version(),
+                            update.complete(),
+                            update.pieces().size());
         } else {
-            DirectoryLog.gap(update, held);
+            getContext()
+                    .getLog()
+                    .info(
+                            "Ignored routes, since an earlier update is missing; the controller will send it again."
+                                    + " term={} version={} heldVersion={}",
+                            update.term(),
+                            update.version(),
+                            held.version());
         }
     }
 
@@ -244,7 +277,9 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     }
 
     private Behavior<DirectoryCommand> onReachabilityChanged(ReachabilityChanged changed) {
-        DirectoryLog.reachability(changed);
+        getContext()
+                .getLog()
+                .info("Node reachability changed. address={} state={}", changed.address(), changed.state());
         if (changed.state() == NodeState.UNREACHABLE) {
             unreachable.add(changed.address());
         } else {
@@ -259,7 +294,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onReplicaTerminated(ReplicaTerminated terminated) {
         ReplicaId replica = terminated.replica();
-        DirectoryLog.replicaEnded(replica);
+        getContext().getLog().info("Replica ended. replica={}", replica);
         find(replica.deployment()).ifPresent(table -> {
             table.end(replica);
             table.publish();

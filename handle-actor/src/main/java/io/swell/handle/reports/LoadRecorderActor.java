@@ -103,10 +103,10 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
         this.samples = context.messageAdapter(LoadSample.class, Sampled::new);
         try {
             writer = RecordingWriter.open(file, settings.maxBytes());
-            RecorderLog.began(context.getLog(), file);
+            context.getLog().info("Recording the load of this process. file={}", file);
             ask();
         } catch (IOException e) {
-            RecorderLog.cannotRecord(context.getLog(), file, e);
+            logEnd(e);
         }
     }
 
@@ -188,7 +188,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     }
 
     private void giveUp(IOException why) {
-        RecorderLog.cannotRecord(getContext().getLog(), file, why);
+        logEnd(why);
         close();
     }
 
@@ -199,8 +199,12 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
             try {
                 current.close();
             } catch (IOException e) {
-                RecorderLog.cannotRecord(getContext().getLog(), file, e);
+                logEnd(e);
             }
         }
+    }
+
+    private void logEnd(IOException why) {
+        getContext().getLog().error("Recording of load has ended. file={} why={}", file, why.toString());
     }
 }
