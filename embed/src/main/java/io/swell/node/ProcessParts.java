@@ -91,13 +91,8 @@ public final class ProcessParts implements HandleRegistry {
     private final ServiceTally servedForRecorder = new ServiceTally();
     private final AtomicLong lastHandle = new AtomicLong();
 
-    /** Starts the actors for this process's roles. When the system shuts down, the process leaves first. */
-    public static ProcessParts start(ActorSystem<?> system, SwellSettings settings) {
-        return start(system, settings, handlersOf(system));
-    }
-
     /**
-     * The same, with handlers that were registered before.
+     * Starts the actors for this process's roles. When the system shuts down, the process leaves first.
      *
      * @throws IllegalStateException if the system is not a node of an Akka cluster
      */
@@ -201,7 +196,7 @@ public final class ProcessParts implements HandleRegistry {
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
-        QueueWorkers.get(system).connect(controller, pusher);
+        QueueWorkers.get(system).connect(controller, pusher, this::served);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
                 : Optional.empty();
@@ -254,10 +249,14 @@ public final class ProcessParts implements HandleRegistry {
         requests.answered(request);
         long serviceNanos = request.tookNanos() - request.waitedNanos();
         if (request.isDeployed() && serviceNanos > 0) {
-            servedForHistory.count(request.deployment(), serviceNanos);
-            if (recorder.isPresent()) {
-                servedForRecorder.count(request.deployment(), serviceNanos);
-            }
+            served(request.deployment(), serviceNanos);
+        }
+    }
+
+    private void served(DeploymentId deployment, long nanos) {
+        servedForHistory.count(deployment, nanos);
+        if (recorder.isPresent()) {
+            servedForRecorder.count(deployment, nanos);
         }
     }
 

@@ -5,12 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.recording.RecordingReader;
 import io.swell.worker.Backlog;
 import io.swell.worker.JobQueue;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.ScaleTarget;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +25,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Workers and scale targets on a real node. Each test has a deployment of its own. */
 class WorkersTest {
@@ -39,9 +45,14 @@ class WorkersTest {
               }
             }
             swell.metrics-pusher.interval = 200ms
+            swell.budgets.small { total-replicas = 3, deployments.bounded {} }
             swell.deployments {
               busy = ${quick}
               away = ${quick}
+              bounded = ${quick} {
+                resources.cpu = 0.01
+                autoscaling.schedule.always { cron = "* * * * *", duration = 1h, zone = UTC, min-replicas = 2 }
+              }
               pool = ${quick} { hosted = false }
               watched = ${quick} { hosted = false, autoscaling.recommend-only = true }
             }
@@ -115,8 +126,11 @@ class WorkersTest {
 
     private static final MemoryQueue BUSY = new MemoryQueue();
     private static final MemoryQueue AWAY = new MemoryQueue();
-    private static final SwellTestKit KIT = SwellTestKit.start(
-            CONFIG, node -> node.worker("busy", replica -> BUSY.worker()).worker("away", replica -> AWAY.worker()));
+    private static final MemoryQueue BOUNDED = new MemoryQueue();
+    private static final SwellTestKit KIT =
+            SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> BUSY.worker())
+                    .worker("away", replica -> AWAY.worker())
+                    .worker("bounded", replica -> BOUNDED.worker()));
 
     @AfterAll
     static void stop() {
@@ -177,6 +191,43 @@ class WorkersTest {
             eventually().untilAsserted(() -> assertThat(queue.events)
                     .containsExactlyInAnyOrder("begun 1", "interrupted 1", "released 1"));
         }
+    }
+
+    @Test
+    void recordsHowLongEachJobTook(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("load.rec");
+        Config recording = CONFIG.withValue("swell.recorder.file", ConfigValueFactory.fromAnyRef(file.toString()));
+        MemoryQueue queue = new MemoryQueue();
+        queue.waiting.addAll(List.of(1, 2, -1));
+        queue.gate.countDown();
+        try (SwellTestKit kit = SwellTestKit.start(recording, node -> node.worker("busy", replica -> queue.worker()))) {
+            eventually().until(() -> queue.events.size() == 5);
+            kit.swell().leave(Duration.ofMinutes(1)).toCompletableFuture().join();
+        }
+
+        List<Integer> histograms = new ArrayList<>();
+        try (RecordingReader reader = RecordingReader.of(Files.newInputStream(file))) {
+            for (var entry = reader.next(); entry != null; entry = reader.next()) {
+                entry.sample()
+                        .ifPresent(sample -> sample.rows().forEach(row -> histograms.addAll(row.serviceCounts())));
+            }
+        }
+        assertThat(histograms.stream().mapToInt(count -> count).sum()).isEqualTo(3);
+    }
+
+    @Test
+    void aScheduleAndABudgetBoundAWorker() {
+        awaitStatus("bounded", status -> status.running() == 2);
+
+        IntStream.range(0, 40).forEach(BOUNDED.waiting::add);
+        awaitStatus(
+                "bounded",
+                status -> status.running() == 3
+                        && status.queued() == 34
+                        && status.reason().contains("budget"));
+
+        BOUNDED.gate.countDown();
+        awaitStatus("bounded", status -> status.running() == 2 && status.ongoing() == 0);
     }
 
     @Test

@@ -11,8 +11,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.replica.RequestContext;
 import io.swell.replica.running.Failures;
 import io.swell.replica.running.RequestGauge;
+import io.swell.replica.running.TraceLimit;
 import io.swell.shared.config.DurationText;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.LoggedFailure;
@@ -25,7 +27,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,6 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
     private static final long SHORTEST_PAUSE_MILLIS = 10;
 
     private static final long LONGEST_PAUSE_MILLIS = 1_000;
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TimerScheduler<Command> timers;
     private final QueueWorker<J> worker;
@@ -73,9 +73,10 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
     /** Jobs of the last poll that have no slot yet, if it returned more than it was asked for. */
     private final Queue<J> taken = new ArrayDeque<>();
 
+    private final TraceLimit traces = new TraceLimit();
+
     private long pauseMillis = SHORTEST_PAUSE_MILLIS;
-    private long nextLogNanos = System.nanoTime();
-    private long failuresNotLogged;
+
     private boolean isPolling;
     private boolean pollsFail;
     private boolean isFinishing;
@@ -175,26 +176,17 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
 
     private void ended(RunningJob slot, @Nullable Throwable failure) {
         running.remove(slot);
-        slots.meter().ended(failure == null);
+        slots.meter().ended(slot.begunNanos(), failure == null);
         slots.gauge().ended(slot.begunNanos());
         if (failure != null) {
-            logFailedJob(failure);
+            traces.next(System.nanoTime())
+                    .ifPresent(leftOut -> LOG.warn(
+                            "Job failed. replica={} failuresNotLogged={}",
+                            slots.replica(),
+                            leftOut,
+                            LoggedFailure.of(failure)));
         }
         fillSlots();
-    }
-
-    private void logFailedJob(Throwable failure) {
-        if (System.nanoTime() - nextLogNanos < 0) {
-            failuresNotLogged++;
-            return;
-        }
-        LOG.warn(
-                "Job failed. replica={} failuresNotLogged={}",
-                slots.replica(),
-                failuresNotLogged,
-                LoggedFailure.of(failure));
-        nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
-        failuresNotLogged = 0;
     }
 
     private Behavior<Command> onFinish() {
@@ -218,7 +210,7 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
         }
         for (RunningJob slot : running.keySet()) {
             slot.abandon();
-            slots.meter().ended(false);
+            slots.meter().ended(slot.begunNanos(), false);
         }
         CompletionStage<Void> released =
                 CompletableFuture.allOf(Stream.concat(running.values().stream(), taken.stream())
@@ -229,5 +221,48 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
                 .thenCompose(done -> logFailure(call(worker::stop), "stop", slots.replica()))
                 .thenRun(() -> progress.stopped().complete(null));
         return this;
+    }
+
+    /** A job that has a slot. */
+    private static final class RunningJob implements RequestContext {
+
+        /** Jobs have no deadline. This is the longest time that Swell's timers accept. */
+        private static final Duration UNLIMITED = Duration.ofDays(100);
+
+        private final ReplicaId replica;
+        private final long begunNanos = System.nanoTime();
+        private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
+
+        RunningJob(ReplicaId replica) {
+            this.replica = replica;
+        }
+
+        long begunNanos() {
+            return begunNanos;
+        }
+
+        void abandon() {
+            abandoned.complete(null);
+        }
+
+        @Override
+        public ReplicaId replica() {
+            return replica;
+        }
+
+        @Override
+        public Duration remaining() {
+            return isAbandoned() ? Duration.ZERO : UNLIMITED;
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return abandoned.isDone();
+        }
+
+        @Override
+        public void onAbandoned(Runnable callback) {
+            UserCalls.logFailure(abandoned.thenRun(callback), "onAbandoned", replica);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.node.workers;
 
 import io.swell.shared.load.LoadMeter;
+import java.util.function.LongConsumer;
 
 /** Counts the jobs of one deployment in this process. Its replicas and the backlog's reader take turns as the meter's one writer. */
 final class JobMeter {
@@ -10,8 +11,11 @@ final class JobMeter {
 
     private final LoadMeter meter;
     private final Runnable reportSoon;
+    private final LongConsumer served;
 
-    JobMeter(LoadMeter meter, Runnable reportSoon) {
+    /** @param served receives the nanoseconds that each job took, for replays */
+    JobMeter(LoadMeter meter, Runnable reportSoon, LongConsumer served) {
+        this.served = served;
         this.meter = meter;
         this.reportSoon = reportSoon;
     }
@@ -20,7 +24,8 @@ final class JobMeter {
         meter.pulled(System.nanoTime());
     }
 
-    synchronized void ended(boolean succeeded) {
+    synchronized void ended(long begunNanos, boolean succeeded) {
+        served.accept(System.nanoTime() - begunNanos);
         if (succeeded) {
             meter.completed(System.nanoTime());
         } else {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.ObjLongConsumer;
 
 /** The workers and scale targets of one process. Thread-safe. */
 public final class QueueWorkers implements Extension {
@@ -44,7 +45,10 @@ public final class QueueWorkers implements Extension {
     /** Handles are numbered from 1 upwards. */
     private static final long METER_NUMBER = Long.MAX_VALUE;
 
-    private record Links(ActorRef<ControllerCommand> controller, ActorRef<PusherCommand> pusher) {}
+    private record Links(
+            ActorRef<ControllerCommand> controller,
+            ActorRef<PusherCommand> pusher,
+            ObjLongConsumer<DeploymentId> served) {}
 
     private final ActorSystem<?> system;
     /** Workers are registered before Swell starts, since replicas may be ordered as soon as it runs. */
@@ -63,9 +67,16 @@ public final class QueueWorkers implements Extension {
         return system.registerExtension(ID);
     }
 
-    /** Swell has started in this process. */
-    public void connect(ActorRef<ControllerCommand> controller, ActorRef<PusherCommand> pusher) {
-        connected.toCompletableFuture().complete(new Links(controller, pusher));
+    /**
+     * Swell has started in this process.
+     *
+     * @param served receives the nanoseconds that each job took
+     */
+    public void connect(
+            ActorRef<ControllerCommand> controller,
+            ActorRef<PusherCommand> pusher,
+            ObjLongConsumer<DeploymentId> served) {
+        connected.toCompletableFuture().complete(new Links(controller, pusher, served));
     }
 
     /** Registers a worker, and returns the factory for its replicas. */
@@ -93,7 +104,8 @@ public final class QueueWorkers implements Extension {
         JobMeter meter = new JobMeter(
                 load,
                 () -> connected.thenAccept(
-                        links -> links.pusher().tell(new MetricsPusherActor.NoteUrgency(deployment))));
+                        links -> links.pusher().tell(new MetricsPusherActor.NoteUrgency(deployment))),
+                nanos -> connected.thenAccept(links -> links.served().accept(deployment, nanos)));
         connected.thenAccept(links -> {
             links.pusher().tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), load));
             BacklogActor.Setup setup = new BacklogActor.Setup(deployment, source, target, meter, links.controller());

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /** Limits how often a failure's stack trace is logged, since a handler may fail thousands of times per second. */
-final class TraceLimit {
+public final class TraceLimit {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -13,7 +13,7 @@ final class TraceLimit {
     private long leftOut;
 
     /** The number of failures left out since the last trace; empty if this one must be left out too. */
-    OptionalLong next(long nowNanos) {
+    public OptionalLong next(long nowNanos) {
         if (hasLogged && nowNanos - loggedNanos < INTERVAL.toNanos()) {
             leftOut++;
             return OptionalLong.empty();
