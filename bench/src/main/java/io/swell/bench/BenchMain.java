@@ -5,7 +5,6 @@ import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
 import io.swell.bench.quality.SimulationSpeed;
 import io.swell.bench.reports.Curve;
-import io.swell.bench.reports.DrainRate;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
@@ -93,7 +92,7 @@ public final class BenchMain {
         Map<String, Bench> benches = new LinkedHashMap<>();
         benches.put("fan-in", new FanIn());
         benches.put("curve", new Curve());
-        benches.put("drain-rate", new DrainRate());
+
         benches.put("idle", new Idle());
         benches.put("footprint", new Footprint());
         benches.put("reaction", new Reaction());
@@ -116,6 +115,7 @@ public final class BenchMain {
     /**
      * The parsed command line.
      *
+     * @param quick whether to run fewer and shorter rounds: enough to develop a bench, not to quote its figures
      * @param options value of each option that has one, by its flag, such as {@code --json}
      */
     public record Call(String name, boolean quick, Map<String, String> options) {

@@ -57,11 +57,6 @@ final class Calls implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
-        return run(new BenchMain.Call("calls", quick, Map.of()));
-    }
-
-    @Override
     public BenchReport run(BenchMain.Call call) {
         try (CallNodes nodes = CallNodes.ofThisVersion();
                 @Nullable

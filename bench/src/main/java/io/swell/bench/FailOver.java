@@ -61,8 +61,8 @@ final class FailOver implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
-        int rounds = quick ? 3 : 20;
+    public BenchReport run(BenchMain.Call call) {
+        int rounds = call.quick() ? 3 : 20;
         int callerPort = BenchNode.freePort();
         Queue<ChildJvm> oldestFirst = new ArrayDeque<>();
         try (ChildJvm caller = node("caller", callerPort, callerPort, "handle")) {

@@ -33,7 +33,7 @@ final class Footprint implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         double perHandle;
         double perPair;
         double perDeployment;
@@ -48,14 +48,14 @@ final class Footprint implements Bench {
             Heap small = heapOf(rig.twin);
             Heap few = heapOf(rig.site);
             begin(rig.site, FEW, MANY, DEPLOYMENTS);
-            Rig.sleep(Duration.ofSeconds(quick ? 12 : 20));
+            Rig.sleep(Duration.ofSeconds(call.quick() ? 12 : 20));
             Heap many = heapOf(rig.site);
             double pairs = (double) (MANY - FEW) * DEPLOYMENTS;
             double deployments = DEPLOYMENTS - FEW_DEPLOYMENTS;
             perPair = (many.bytes - few.bytes) / pairs;
             perDeployment = (few.bytes - small.bytes) / deployments - FEW * perPair;
             explain(report, small, few, many, pairs, deployments);
-            perHandle = perHandle(rig, report, quick);
+            perHandle = perHandle(rig, report, call.quick());
         }
         return report(report, perHandle, perPair, perDeployment);
     }

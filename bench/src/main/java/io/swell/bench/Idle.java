@@ -50,15 +50,15 @@ final class Idle implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
-        Duration length = Duration.ofSeconds(quick ? 4 : 10);
+    public BenchReport run(BenchMain.Call call) {
+        Duration length = Duration.ofSeconds(call.quick() ? 4 : 10);
         try (Rig rig = new Rig(configuration(), 1_024, 1_024, "")) {
-            begin(rig, quick);
-            for (int round = 0; round < (quick ? 1 : 4); round++) {
+            begin(rig, call.quick());
+            for (int round = 0; round < (call.quick() ? 1 : 4); round++) {
                 rig.pause();
                 Rig.sleep(Duration.ofSeconds(5));
                 Measured nothing = measure(rig, silent, length);
-                rig.drive("swell", 0, INTERVAL_MICROS);
+                rig.site.drive("swell", 0, INTERVAL_MICROS);
                 Rig.sleep(Duration.ofSeconds(4));
                 Measured beats = measure(rig, beating, length);
                 senderMicrosPerReport.add(
@@ -67,7 +67,7 @@ final class Idle implements Bench {
                 BenchFailure.unless(beats.entries() == 0, "reports had entries for idle handles: " + beats);
             }
             requireQuiet(rig);
-            pusher.measure(rig, quick);
+            pusher.measure(rig, call.quick());
         }
         return report();
     }
@@ -81,13 +81,13 @@ final class Idle implements Bench {
 
     private static void begin(Rig rig, boolean quick) {
         rig.controller.ask("threadCpu", CONTROLLER_THREAD); // fails now, not after minutes, if there is no such thread
-        rig.admitHosts(FIRST_HOST, HOSTS, false);
-        rig.admit(0, PROCESSES);
+        rig.site.admitHosts(FIRST_HOST, HOSTS, false);
+        rig.site.admit(0, PROCESSES);
         rig.sender.ask(
                 "create",
                 Map.of("first", 0, "count", PROCESSES, "handles", HANDLES, "deployments", HANDLES, "load", 0));
         Rig.await("20,000 replicas", () -> running(rig) == 2L * DEPLOYMENTS);
-        rig.drive("swell", 0, INTERVAL_MICROS / 10);
+        rig.site.drive("swell", 0, INTERVAL_MICROS / 10);
         rig.awaitCompiled(Duration.ofSeconds(quick ? 15 : 60));
     }
 

@@ -62,7 +62,7 @@ final class LivePage implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         BenchFailure.unless(Browser.isInstalled(), "this bench needs /usr/bin/chromium");
         int port = BenchNode.freePort();
         int pagePort = BenchNode.freePort();
@@ -75,7 +75,7 @@ final class LivePage implements Bench {
             Rig.await(
                     "a replica of each deployment",
                     () -> site.controller.ask("status").get("running").asLong() >= DEPLOYMENTS);
-            measure(site, page, quick);
+            measure(site, page, call.quick());
             site.requireCleanLogs();
         }
         return report();

@@ -29,15 +29,15 @@ final class MetricsCost implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         int calls = 15_000; // so few that the machine's speed hardly changes within a round
         try (ChildJvm caller = ChildJvm.start("caller", CallerMain.class, 1_024)) {
-            for (int round = 0; round < (quick ? 4 : 12); round++) {
+            for (int round = 0; round < (call.quick() ? 4 : 12); round++) {
                 call(caller, true, calls, CpuUse.NONE);
                 call(caller, false, calls, CpuUse.NONE);
             }
-            CpuUse idle = CpuUse.during(List.of(caller), () -> Rig.sleep(Duration.ofSeconds(quick ? 3 : 8)));
-            for (int round = 0; round < (quick ? 8 : 60); round++) {
+            CpuUse idle = CpuUse.during(List.of(caller), () -> Rig.sleep(Duration.ofSeconds(call.quick() ? 3 : 8)));
+            for (int round = 0; round < (call.quick() ? 8 : 60); round++) {
                 double first = call(caller, true, calls, idle);
                 double without = call(caller, false, calls, idle) + call(caller, false, calls, idle);
                 double with = first + call(caller, true, calls, idle);

@@ -56,32 +56,12 @@ public final class Rig implements AutoCloseable {
         this.sender = site.sender;
     }
 
-    /** See {@link Site#admit}. */
-    public void admit(int first, int count) {
-        site.admit(first, count);
-    }
-
-    /** See {@link Site#admitHosts}. */
-    public void admitHosts(int first, int count, boolean alsoReport) {
-        site.admitHosts(first, count, alsoReport);
-    }
-
-    /** See {@link Site#drive}. */
-    public void drive(String way, double changing, long intervalMicros) {
-        site.drive(way, changing, intervalMicros);
-    }
-
     /** Like {@link Site#pause}, but also waits until the sink has received all messages. */
     public void pause() {
         site.pause();
         await(
                 "the sink to receive all messages",
                 () -> idle.ask("taken").get("messages").asLong() == 0);
-    }
-
-    /** See {@link Site#requireEqualTotals}. */
-    public void requireEqualTotals() {
-        site.requireEqualTotals();
     }
 
     /** Waits until the JVMs hardly compile code any more, at most for {@code limit}. The load continues. */

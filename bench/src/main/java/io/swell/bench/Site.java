@@ -71,7 +71,7 @@ public final class Site implements AutoCloseable {
     }
 
     /** Has emulated processes with handles join, from number {@code first} on. The controller expects their reports. */
-    void admit(int first, int count) {
+    public void admit(int first, int count) {
         admit(first, count, true, false);
     }
 
@@ -81,7 +81,7 @@ public final class Site implements AutoCloseable {
      *
      * @param alsoReport whether they also have handles, so that the controller expects their reports
      */
-    void admitHosts(int first, int count, boolean alsoReport) {
+    public void admitHosts(int first, int count, boolean alsoReport) {
         admit(first, count, alsoReport, true);
         long known = sender.ask("traffic").get("hostsKnown").asLong();
         sender.ask("hosts", Map.of("first", first, "count", count));
@@ -108,7 +108,7 @@ public final class Site implements AutoCloseable {
      * @param way label of a {@link io.swell.bench.sender.Way}
      * @param changing share of the handles whose load changes in each interval
      */
-    void drive(String way, double changing, long intervalMicros) {
+    public void drive(String way, double changing, long intervalMicros) {
         sender.ask("drive", Map.of("way", way, "changing", changing, "intervalMicros", intervalMicros));
     }
 
@@ -137,7 +137,7 @@ public final class Site implements AutoCloseable {
      * Fails unless the controller has exactly as many requests and handles as the sender, refused no entry, and no JVM
      * logged an error.
      */
-    void requireEqualTotals() {
+    public void requireEqualTotals() {
         JsonNode sent = sender.ask("look");
         JsonNode held = controller.ask("status");
         BenchFailure.unless(held.get("refusedEntries").asLong() == 0, "the controller refused entries: " + held);

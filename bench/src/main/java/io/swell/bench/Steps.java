@@ -47,9 +47,9 @@ final class Steps implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         List<Step> steps = new ArrayList<>();
-        measured(quick).forEach(result -> steps.add(Step.of(result)));
+        measured(call.quick()).forEach(result -> steps.add(Step.of(result)));
         BenchReport report = new BenchReport("jmh");
         report.line(
                 "Average time of one step, or of one entry if a step handles a whole report. One fork each. ±: 99.9 %");

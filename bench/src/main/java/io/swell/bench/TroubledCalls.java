@@ -38,12 +38,12 @@ enum TroubledCalls implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         return switch (this) {
-            case KILLS -> kills(quick ? 2 : 20);
-            case FAILURES -> failures(quick ? 10 : 20);
-            case OVERLOAD -> overload(quick ? 15 : 120);
-            case HEDGING -> hedging(quick ? 15 : 40);
+            case KILLS -> kills(call.quick() ? 2 : 20);
+            case FAILURES -> failures(call.quick() ? 10 : 20);
+            case OVERLOAD -> overload(call.quick() ? 15 : 120);
+            case HEDGING -> hedging(call.quick() ? 15 : 40);
         };
     }
 

@@ -10,6 +10,7 @@ import io.swell.controller.status.StatusBoard;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.Term;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -65,5 +66,22 @@ public record ControllerState(
                 new HostBook(resolver),
                 new StatusBoard(term, autoscaler, fleet, specs, wallOffsetMicros),
                 new ReportPace(settings.metricsPusher().interval(), nowMicros));
+    }
+
+    /** Makes suffixes of replica ids that no other controller makes: term, holder, and a counter. */
+    private static final class ReplicaSuffixes implements Supplier<String> {
+
+        private final String prefix;
+        private long last;
+
+        ReplicaSuffixes(Term term) {
+            this.prefix = term.number() + "-" + Long.toHexString(term.holder() & 0xffff) + "-";
+        }
+
+        @Override
+        public String get() {
+            last++;
+            return prefix + last;
+        }
     }
 }

@@ -36,6 +36,7 @@ import io.swell.testsupport.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
@@ -162,7 +163,7 @@ public final class ControllerFixture implements AutoCloseable {
     }
 
     public HostedReplica hosted(ReplicaId replica, String version, ReplicaPhase phase) {
-        return new HostedReplica(replica, version, phase, "", replicaRef);
+        return new HostedReplica(replica, version, phase, "", replicaRef, OptionalInt.empty(), 0, "");
     }
 
     /** Expects this acknowledgement; skips orders that come first. */

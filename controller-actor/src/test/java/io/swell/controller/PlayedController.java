@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -135,7 +136,16 @@ final class PlayedController {
         ReplicaId id = operation.replica();
         if (operation instanceof ReplicaOperation.Start start) {
             replicas.put(
-                    id, new HostedReplica(id, start.template().version(), ReplicaPhase.RUNNING, "", nobody.narrow()));
+                    id,
+                    new HostedReplica(
+                            id,
+                            start.template().version(),
+                            ReplicaPhase.RUNNING,
+                            "",
+                            nobody.narrow(),
+                            OptionalInt.empty(),
+                            0,
+                            ""));
         } else {
             replicas.remove(id);
         }

@@ -17,6 +17,7 @@ import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ final class ReportingHost {
 
     void put(String suffix, ReplicaPhase phase) {
         ReplicaId id = new ReplicaId(ECHO, suffix);
-        replicas.put(id, new HostedReplica(id, "v1", phase, DETAIL, refs.replica));
+        replicas.put(id, new HostedReplica(id, "v1", phase, DETAIL, refs.replica, OptionalInt.empty(), 0, ""));
         unheard.changed(id);
     }
 

@@ -106,7 +106,7 @@ class CancelledCallsTest {
         unwanted.cancel(true);
         bench.replica("r1").expectMessage(new Abandon(execute.requestId(), actor));
 
-        actor.tell(new RequestRefused(execute.requestId(), HandleBench.id("r1"), false));
+        actor.tell(new RequestRefused(execute.requestId(), HandleBench.id("r1"), false, false));
 
         assertThat(bench.load(actor).ongoing()).isZero();
         bench.advance(HandleBench.BACKOFF, actor);

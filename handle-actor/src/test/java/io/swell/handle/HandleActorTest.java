@@ -65,7 +65,7 @@ class HandleActorTest {
         bench.route(handle, "r1");
         bench.call(handle, "hello");
         Execute execute = bench.executed("r1", "hello");
-        handle.tell(new RequestFailed(execute.requestId(), "java.io.IOException", "disk full"));
+        handle.tell(new RequestFailed(execute.requestId(), "java.io.IOException", "disk full", false));
         bench.caller.expectMessage(new HandlerFailed(ECHO, "java.io.IOException", "disk full"));
         assertThat(bench.load(handle).get(FAILURES)).isEqualTo(1);
     }
@@ -168,7 +168,7 @@ class HandleActorTest {
         Execute refused = bench.executed("r1", "hello");
         bench.loadOf("r2").release();
 
-        handle.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false));
+        handle.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false, false));
 
         HandleBench.complete(bench.executed("r2", "hello"), "done");
         bench.caller.expectMessage(new Completed("done"));
@@ -181,7 +181,7 @@ class HandleActorTest {
         bench.call(handle, 1);
         bench.call(handle, 2);
         Execute refused = bench.executed("r1", 1);
-        handle.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false));
+        handle.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false, false));
         bench.settle(handle);
         bench.advance(HandleBench.BACKOFF.minusMillis(1), handle);
         bench.replica("r1").expectNoMessage(Duration.ZERO);
@@ -196,7 +196,7 @@ class HandleActorTest {
     void aDrainingReplicaGetsNoMoreRequests() {
         bench.route(handle, "r1");
         bench.call(handle, 1);
-        handle.tell(new RequestRefused(bench.executed("r1", 1).requestId(), HandleBench.id("r1"), true));
+        handle.tell(new RequestRefused(bench.executed("r1", 1).requestId(), HandleBench.id("r1"), true, false));
         bench.settle(handle);
         bench.advance(HandleBench.BACKOFF.multipliedBy(10), handle);
         bench.replica("r1").expectNoMessage(Duration.ZERO);

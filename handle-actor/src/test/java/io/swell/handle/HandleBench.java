@@ -197,7 +197,7 @@ final class HandleBench implements AutoCloseable {
     }
 
     static void complete(Execute execute, Object response) {
-        execute.replyTo().tell(new RequestCompleted(execute.requestId(), Payload.of(response)));
+        execute.replyTo().tell(new RequestCompleted(execute.requestId(), Payload.of(response), false, false));
     }
 
     void end(ActorRef<HandleCommand> handle, String replica) {

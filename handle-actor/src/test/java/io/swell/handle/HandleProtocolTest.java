@@ -31,9 +31,9 @@ class HandleProtocolTest {
     void aHandleProcessesEveryMessageOfItsProtocol() {
         List<HandleCommand> samples = List.of(
                 new Call("request", Optional.empty(), bench.caller.getRef()),
-                new RequestCompleted(1, Payload.of("response")),
-                new RequestFailed(1, "type", "message"),
-                new RequestRefused(1, HandleBench.id("r1"), false),
+                new RequestCompleted(1, Payload.of("response"), false, false),
+                new RequestFailed(1, "type", "message", false),
+                new RequestRefused(1, HandleBench.id("r1"), false, false),
                 new RequestUnknown(1),
                 new HandleCommand.Cancel(new HandleCommand.Ticket()),
                 new HandleCommand.SlotOffered(HandleBench.id("r1"), false),

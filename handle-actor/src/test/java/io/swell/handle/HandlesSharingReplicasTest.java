@@ -87,7 +87,7 @@ class HandlesSharingReplicasTest {
         callAndSettle(a, "a1");
         callAndSettle(b, "b1");
         Execute refused = bench.executed("r1", "a1");
-        a.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false));
+        a.tell(new RequestRefused(refused.requestId(), HandleBench.id("r1"), false, false));
         bench.settle(a);
         bench.settle(b);
         bench.kit.stop(a);

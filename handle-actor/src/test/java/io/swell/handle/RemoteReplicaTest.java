@@ -118,7 +118,7 @@ class RemoteReplicaTest {
         assertThat(execute.request().decode(SerializationExtension.get(there.system())))
                 .isEqualTo("hello");
         Payload response = Payload.of("world").encode(SerializationExtension.get(there.system()));
-        execute.replyTo().tell(new RequestCompleted(execute.requestId(), response));
+        execute.replyTo().tell(new RequestCompleted(execute.requestId(), response, false, false));
         caller.expectMessage(Duration.ofSeconds(20), new Completed("world"));
     }
 
@@ -138,7 +138,7 @@ class RemoteReplicaTest {
     void aResponseThatCannotBeReadFailsItsCallWithThatReason() throws Exception {
         handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
         Execute execute = replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
-        execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(999, "Gone")));
+        execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(999, "Gone"), false, false));
         assertThat(caller.expectMessageClass(HandlerFailed.class, Duration.ofSeconds(20))
                         .message())
                 .contains("cannot be read")
@@ -150,7 +150,7 @@ class RemoteReplicaTest {
     void anErrorWhileAResponseIsDecodedFailsItsCallAndTheHandleGoesOn() throws Exception {
         handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
         Execute execute = replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
-        execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(998, "")));
+        execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(998, ""), false, false));
         assertThat(caller.expectMessageClass(HandlerFailed.class, Duration.ofSeconds(20)))
                 .isEqualTo(new HandlerFailed(
                         ECHO, HandlerFailed.RESPONSE_UNREADABLE, "java.lang.AssertionError: no library"));

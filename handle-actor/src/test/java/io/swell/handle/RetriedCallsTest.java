@@ -45,7 +45,7 @@ class RetriedCallsTest {
     }
 
     private void decline(Execute execute) {
-        handle.tell(new RequestFailed(execute.requestId(), HandlerFailed.TRY_AGAIN, "loading"));
+        handle.tell(new RequestFailed(execute.requestId(), HandlerFailed.TRY_AGAIN, "loading", false));
     }
 
     private void cutOff(String replica) {

@@ -68,7 +68,7 @@ class SlotOffersTest {
         // The handle that is first in the waiting line of the process uses the slot.
         a.tell(new SlotOffered(HandleBench.id("r1"), true));
         bench.executed("r1", "b1");
-        a.tell(new RequestCompleted(a1.requestId(), Payload.of("done"), true));
+        a.tell(new RequestCompleted(a1.requestId(), Payload.of("done"), true, false));
         bench.settle(a);
         bench.replica("r1").expectNoMessage(Duration.ZERO);
         a.tell(new SlotOffered(HandleBench.id("r1"), false));

@@ -47,7 +47,7 @@ public final class TestSystems {
     }
 
     public static ReplicaSpec spec(int maxOngoingRequests) {
-        return new ReplicaSpec("v1", "", "greeting = hello", maxOngoingRequests, GRACE);
+        return new ReplicaSpec("v1", "", "greeting = hello", maxOngoingRequests, GRACE, 0);
     }
 
     public static RequestGauge gauge() {

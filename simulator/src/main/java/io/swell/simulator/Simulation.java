@@ -41,12 +41,6 @@ public final class Simulation {
         return simulation.pool.outcome(policy, conditions.sloSeconds());
     }
 
-    /** Runs it without a witness. */
-    public static Outcome run(
-            String policy, Trace trace, Conditions conditions, Function<SimulatedPool, Scaler> decider) {
-        return run(policy, trace, conditions, decider, Witness.NOBODY);
-    }
-
     private void step() {
         double departure = pool.nextDeparture();
         double ready = pool.nextReady();

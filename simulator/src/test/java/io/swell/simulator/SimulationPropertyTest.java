@@ -90,10 +90,15 @@ class SimulationPropertyTest {
                     slots, Duration.ofMillis(random.nextInt(0, 5_000)), Duration.ofMillis(300), 1, 10, warm);
             RandomScaler[] watcher = new RandomScaler[1];
 
-            Outcome outcome = Simulation.run("random", trace, conditions, pool -> {
-                watcher[0] = new RandomScaler(pool, slots, random);
-                return watcher[0];
-            });
+            Outcome outcome = Simulation.run(
+                    "random",
+                    trace,
+                    conditions,
+                    pool -> {
+                        watcher[0] = new RandomScaler(pool, slots, random);
+                        return watcher[0];
+                    },
+                    Witness.NOBODY);
 
             assertThat(watcher[0].arrived).isEqualTo(trace.size());
             assertThat(watcher[0].started).isEqualTo(trace.size());
@@ -127,8 +132,10 @@ class SimulationPropertyTest {
         Trace trace = Traces.wild(1_000, new SplittableRandom(5));
         Conditions conditions = new Conditions(3, Duration.ofSeconds(2), Duration.ofMillis(300), 1, 10, 2);
 
-        Outcome once = Simulation.run("x", trace, conditions, p -> new RandomScaler(p, 3, new SplittableRandom(6)));
-        Outcome again = Simulation.run("x", trace, conditions, p -> new RandomScaler(p, 3, new SplittableRandom(6)));
+        Outcome once = Simulation.run(
+                "x", trace, conditions, p -> new RandomScaler(p, 3, new SplittableRandom(6)), Witness.NOBODY);
+        Outcome again = Simulation.run(
+                "x", trace, conditions, p -> new RandomScaler(p, 3, new SplittableRandom(6)), Witness.NOBODY);
 
         assertThat(again).isEqualTo(once);
     }
@@ -139,7 +146,7 @@ class SimulationPropertyTest {
         int enough = (trace.peakBusySlots() + 4) / 5;
         Conditions conditions = new Conditions(5, Duration.ofSeconds(2), Duration.ZERO, 1, enough, enough);
 
-        Outcome outcome = Simulation.run("enough", trace, conditions, pool -> new FixedSize());
+        Outcome outcome = Simulation.run("enough", trace, conditions, pool -> new FixedSize(), Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isZero();
         assertThat(outcome.violationRate()).isZero();
@@ -152,12 +159,17 @@ class SimulationPropertyTest {
         Conditions conditions = new Conditions(5, Duration.ofSeconds(10), Duration.ZERO, 1, 2, 2);
         double[] waited = new double[1];
 
-        Outcome outcome = Simulation.run("M/M/10", trace, conditions, pool -> new Idle() {
-            @Override
-            public void started(double now, double wait) {
-                waited[0] += wait;
-            }
-        });
+        Outcome outcome = Simulation.run(
+                "M/M/10",
+                trace,
+                conditions,
+                pool -> new Idle() {
+                    @Override
+                    public void started(double now, double wait) {
+                        waited[0] += wait;
+                    }
+                },
+                Witness.NOBODY);
 
         assertThat(outcome.violationRate()).isCloseTo(0.4092, within(0.01));
         assertThat(waited[0] / trace.size()).isCloseTo(0.2046, within(0.01));

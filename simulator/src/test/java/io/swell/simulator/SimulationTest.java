@@ -52,7 +52,11 @@ class SimulationTest {
     @Test
     void requestsWithoutASlotWaitInOrder() {
         Outcome outcome = Simulation.run(
-                "plan", trace(at(0, 4), at(1, 4), at(2, 4)), conditions(1, 10, 1), pool -> new FixedSize());
+                "plan",
+                trace(at(0, 4), at(1, 4), at(2, 4)),
+                conditions(1, 10, 1),
+                pool -> new FixedSize(),
+                Witness.NOBODY);
 
         assertThat(outcome.waitP50()).isEqualTo(3);
         assertThat(outcome.waitMax()).isEqualTo(6);
@@ -63,8 +67,8 @@ class SimulationTest {
     // ordered at 1, ready at 6: b starts there, on a replica that costs since 1
     @Test
     void aReplicaCostsFromItsOrderAndServesAfterItsColdStart() {
-        Outcome outcome =
-                Simulation.run("plan", trace(at(0, 20), at(2, 4)), conditions(1, 5, 1), pool -> new Plan(at(1, 2)));
+        Outcome outcome = Simulation.run(
+                "plan", trace(at(0, 20), at(2, 4)), conditions(1, 5, 1), pool -> new Plan(at(1, 2)), Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isEqualTo(4);
         assertThat(outcome.replicaSeconds()).isEqualTo(20 + 19);
@@ -76,7 +80,11 @@ class SimulationTest {
     @Test
     void aRemovedReplicaFinishesItsRequestsAndTakesNoNewOnes() {
         Outcome outcome = Simulation.run(
-                "plan", trace(at(0, 8), at(0.5, 4.5), at(2, 1)), conditions(1, 5, 2), pool -> new Plan(at(1, 1)));
+                "plan",
+                trace(at(0, 8), at(0.5, 4.5), at(2, 1)),
+                conditions(1, 5, 2),
+                pool -> new Plan(at(1, 1)),
+                Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isEqualTo(6);
         assertThat(outcome.replicaSeconds()).isEqualTo(9 + 5);
@@ -85,7 +93,8 @@ class SimulationTest {
     // one idle, one busy: the idle one is removed at once
     @Test
     void theLeastBusyReplicaIsRemovedFirst() {
-        Outcome outcome = Simulation.run("plan", trace(at(0, 8)), conditions(1, 5, 2), pool -> new Plan(at(1, 1)));
+        Outcome outcome = Simulation.run(
+                "plan", trace(at(0, 8)), conditions(1, 5, 2), pool -> new Plan(at(1, 1)), Witness.NOBODY);
 
         assertThat(outcome.replicaSeconds()).isEqualTo(8 + 1);
     }
@@ -94,7 +103,11 @@ class SimulationTest {
     @Test
     void startingReplicasAreCancelledBeforeRunningOnesAreRemoved() {
         Outcome outcome = Simulation.run(
-                "plan", trace(at(0, 8), at(2, 1)), conditions(1, 5, 1), pool -> new Plan(at(1, 4), at(3, 2)));
+                "plan",
+                trace(at(0, 8), at(2, 1)),
+                conditions(1, 5, 1),
+                pool -> new Plan(at(1, 4), at(3, 2)),
+                Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isEqualTo(4);
         assertThat(outcome.replicaSeconds()).isEqualTo(8 + 7 + 2 * 2);
@@ -104,8 +117,8 @@ class SimulationTest {
     // the first request ends at 4, so that the one that arrives at 4 need not wait
     @Test
     void departuresComeBeforeArrivals() {
-        Outcome outcome =
-                Simulation.run("plan", trace(at(0, 4), at(4, 1)), conditions(1, 5, 1), pool -> new FixedSize());
+        Outcome outcome = Simulation.run(
+                "plan", trace(at(0, 4), at(4, 1)), conditions(1, 5, 1), pool -> new FixedSize(), Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isZero();
     }
@@ -113,8 +126,8 @@ class SimulationTest {
     // ready at 3 with a cold start of 2: the request of 3 finds it
     @Test
     void replicasAreReadyBeforeArrivals() {
-        Outcome outcome =
-                Simulation.run("plan", trace(at(0, 9), at(3, 1)), conditions(1, 2, 1), pool -> new Plan(at(1, 2)));
+        Outcome outcome = Simulation.run(
+                "plan", trace(at(0, 9), at(3, 1)), conditions(1, 2, 1), pool -> new Plan(at(1, 2)), Witness.NOBODY);
 
         assertThat(outcome.waitMax()).isZero();
     }
@@ -122,7 +135,11 @@ class SimulationTest {
     @Test
     void keepsTheBounds() {
         Outcome outcome = Simulation.run(
-                "plan", trace(at(0, 9)), conditions(1, 2, 1), pool -> new Plan(at(1, 99), at(2, -5), at(2.5, 1)));
+                "plan",
+                trace(at(0, 9)),
+                conditions(1, 2, 1),
+                pool -> new Plan(at(1, 99), at(2, -5), at(2.5, 1)),
+                Witness.NOBODY);
 
         assertThat(outcome.events())
                 .isEqualTo(
@@ -131,7 +148,8 @@ class SimulationTest {
 
     @Test
     void failsIfNoReplicaWillEverServeTheRequests() {
-        assertThatThrownBy(() -> Simulation.run("none", trace(at(0, 1)), conditions(1, 2, 0), p -> new FixedSize()))
+        assertThatThrownBy(() -> Simulation.run(
+                        "none", trace(at(0, 1)), conditions(1, 2, 0), p -> new FixedSize(), Witness.NOBODY))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("requests wait and no replica will ever run");
     }

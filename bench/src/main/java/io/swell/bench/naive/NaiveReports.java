@@ -1,7 +1,6 @@
 package io.swell.bench.naive;
 
 import io.swell.shared.protocol.WireMessage;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -21,9 +20,6 @@ public final class NaiveReports {
     public record HandleReport(
             String deployment, String handle, int queued, Map<String, Integer> running, long nanoTime)
             implements WireMessage {}
-
-    /** The load of all handles of a process, or of as many as fit into an Artery frame. */
-    public record GroupedReport(String process, List<HandleReport> handles, long nanoTime) implements WireMessage {}
 
     /**
      * The load of all handles of a process in columns, with each name once per message. Row {@code i} has the elements

@@ -3,7 +3,6 @@ package io.swell.bench.naive;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.bench.naive.NaiveReports.ColumnarReport;
-import io.swell.bench.naive.NaiveReports.GroupedReport;
 import io.swell.bench.naive.NaiveReports.HandleReport;
 import io.swell.shared.protocol.WireMessage;
 import java.util.HashMap;
@@ -48,10 +47,6 @@ public final class NaiveSink {
     private Behavior<WireMessage> receive() {
         return Behaviors.receive(WireMessage.class)
                 .onMessage(HandleReport.class, report -> counted(report.nanoTime(), () -> fold(report)))
-                .onMessage(
-                        GroupedReport.class,
-                        report -> counted(
-                                report.nanoTime(), () -> report.handles().forEach(this::fold)))
                 .onMessage(ColumnarReport.class, report -> counted(report.nanoTime(), () -> fold(report)))
                 .onMessage(Take.class, this::take)
                 .build();

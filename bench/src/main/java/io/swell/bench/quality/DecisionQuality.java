@@ -5,7 +5,6 @@ import io.swell.bench.BenchMain.Call;
 import io.swell.bench.BenchReport;
 import io.swell.bench.MarkedPage;
 import io.swell.bench.quality.workload.PublicLoads;
-import java.util.Map;
 import java.util.Optional;
 
 /** Compares one untuned configuration of Swell with peers that are tuned for each cell, in the simulator. */
@@ -14,11 +13,6 @@ public final class DecisionQuality implements Bench {
     @Override
     public String question() {
         return "how good are the decisions? cost and late requests versus tuned peers, simulated; --markdown FILE";
-    }
-
-    @Override
-    public BenchReport run(boolean quick) {
-        return run(new Call("decision-quality", quick, Map.of()));
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.swell.bench.BenchMain.Call;
 import io.swell.bench.BenchReport;
 import io.swell.bench.MarkedPage;
 import io.swell.bench.quality.workload.PublicLoads;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,11 +19,6 @@ public final class DrawnLoads implements Bench {
     @Override
     public String question() {
         return "how good are they under random loads not used for tuning? --markdown FILE; --first N draws others";
-    }
-
-    @Override
-    public BenchReport run(boolean quick) {
-        return run(new Call("drawn-loads", quick, Map.of()));
     }
 
     @Override

@@ -4,7 +4,11 @@ import io.swell.bench.BenchMain.Call;
 import io.swell.bench.BenchReport;
 import io.swell.bench.quality.workload.PublicLoads;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The results of Swell's policy {@code adaptive} in all cells of a matrix. It is configured for the SLO, but not tuned.
@@ -36,8 +40,51 @@ record QualityRun(BenchReport report, List<CellResult> results) {
         report.line("Lost: late where a tuned peer or fixed size is not, or over 1.15 × the best tuned peer's cost.")
                 .line("");
         report.table(QualityTables.losses(results).text());
-        results.forEach(
-                result -> CellJson.add(result, report.variant(result.cell().name())));
+        results.forEach(result -> add(result, report.variant(result.cell().name())));
         return new QualityRun(report, results);
+    }
+
+    /** Adds the result of a cell to {@code json}: every contender with the figures of its run. */
+    private static void add(CellResult result, Map<String, Object> json) {
+        Cell cell = result.cell();
+        json.put("workload", cell.workload());
+        json.put("coldStartSeconds", cell.coldStartSeconds());
+        json.put("slots", cell.slots());
+        json.put("sloSeconds", cell.sloSeconds());
+        json.put("seed", cell.seed());
+        json.put("swell", score(result.own()));
+        json.put("stock", rivals(result.stock()));
+        json.put("tuned", rivals(result.tuned()));
+        json.put("fixed", result.fixed().map(QualityRun::rival).orElse(Map.of()));
+        result.bound().ifPresent(bound -> json.put("boundReplicaSeconds", bound));
+        put(json, "bestTuned", result.bestTuned());
+        put(json, "bestStock", result.bestStock());
+        json.put("lost", result.isLost());
+    }
+
+    private static void put(Map<String, Object> json, String key, Optional<Rival> rival) {
+        rival.ifPresent(best -> json.put(key, best.text()));
+    }
+
+    private static List<Object> rivals(List<Rival> rivals) {
+        List<Object> json = new ArrayList<>();
+        rivals.forEach(rival -> json.add(rival(rival)));
+        return json;
+    }
+
+    private static Map<String, Object> rival(Rival rival) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("name", rival.name());
+        json.put("setting", rival.setting());
+        json.putAll(score(rival.score()));
+        return json;
+    }
+
+    private static Map<String, Object> score(Score score) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("violationRate", score.late());
+        json.put("replicaSeconds", score.cost());
+        json.put("reversalsPerHour", score.reversalsPerHour());
+        return json;
     }
 }

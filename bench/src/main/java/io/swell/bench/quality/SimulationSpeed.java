@@ -1,6 +1,7 @@
 package io.swell.bench.quality;
 
 import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.Samples;
@@ -35,7 +36,7 @@ public final class SimulationSpeed implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         Trace trace = trace();
         Conditions conditions = new Conditions(
                 CELL.slots(),

@@ -1,6 +1,7 @@
 package io.swell.bench.reports;
 
 import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.OnOff;
@@ -33,18 +34,20 @@ public final class Curve implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         List<List<LoadCase>> groups = groups();
         try (Rig rig = new Rig(LoadCases.configuration(MOST_DEPLOYMENTS), 1_536, 2_048)) {
             LoadCases cases = new LoadCases(rig);
             cases.warmUp(
-                    new LoadCase(Way.SWELL, 10, MOST_DEPLOYMENTS, MOST_DEPLOYMENTS), quick ? 4 : 15, quick ? 4 : 8);
-            cases.off(Duration.ofSeconds(quick ? 2 : 5));
+                    new LoadCase(Way.SWELL, 10, MOST_DEPLOYMENTS, MOST_DEPLOYMENTS),
+                    call.quick() ? 4 : 15,
+                    call.quick() ? 4 : 8);
+            cases.off(Duration.ofSeconds(call.quick() ? 2 : 5));
             for (List<LoadCase> group : groups) {
                 for (LoadCase one : group) {
-                    cases.measure(one, Duration.ofSeconds(quick ? 2 : one.isSwell() ? 5 : 3));
+                    cases.measure(one, Duration.ofSeconds(call.quick() ? 2 : one.isSwell() ? 5 : 3));
                 }
-                cases.off(Duration.ofSeconds(quick ? 2 : 5));
+                cases.off(Duration.ofSeconds(call.quick() ? 2 : 5));
             }
             return report(cases, groups.stream().flatMap(List::stream).toList());
         }

@@ -2,6 +2,7 @@ package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.OnOff;
 import io.swell.bench.OnOff.Block;
@@ -57,16 +58,16 @@ public final class FanIn implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         List<FanInCase> cases = cases();
-        Lengths lengths = quick ? new Lengths(4, 4, 2) : new Lengths(5, 8, 2);
+        Lengths lengths = call.quick() ? new Lengths(4, 4, 2) : new Lengths(5, 8, 2);
         try (Rig rig = new Rig(configuration(), 1_024, 1_024)) {
-            rig.admitHosts(0, FanInCase.PROCESSES, true);
+            rig.site.admitHosts(0, FanInCase.PROCESSES, true);
             rig.site.create(0, FanInCase.PROCESSES, FanInCase.HANDLES, FanInCase.HANDLES);
-            warmUp(rig, quick);
+            warmUp(rig, call.quick());
             Rig.sleep(Duration.ofSeconds(6));
             off(rig, lengths);
-            for (int round = 0; round < (quick ? 1 : ROUNDS); round++) {
+            for (int round = 0; round < (call.quick() ? 1 : ROUNDS); round++) {
                 for (double changing : CHANGING) {
                     for (FanInCase one : cases) {
                         if (one.changing == changing) {
@@ -92,7 +93,7 @@ public final class FanIn implements Bench {
         for (double changing : CHANGING) {
             cases.add(new FanInCase(Way.SWELL, changing));
             cases.add(new FanInCase(Way.PER_HANDLE, changing));
-            cases.add(new FanInCase(Way.GROUPED_RECORDS, changing));
+
             cases.add(new FanInCase(Way.GROUPED_COLUMNAR, changing));
         }
         return cases;
@@ -120,9 +121,9 @@ public final class FanIn implements Bench {
         warmUpByDraining(rig, FIRST_EXTRA + FanInCase.PROCESSES, FanInCase.HANDLES, quick);
         for (int turn = 0; turn < (quick ? 1 : WARMING_TURNS); turn++) {
             for (double changing : CHANGING) {
-                rig.drive(Way.SWELL.label(), changing, INTERVAL_MICROS / 50);
+                rig.site.drive(Way.SWELL.label(), changing, INTERVAL_MICROS / 50);
                 Rig.sleep(Duration.ofMillis(2_500));
-                rig.drive(Way.SWELL.label(), changing, INTERVAL_MICROS);
+                rig.site.drive(Way.SWELL.label(), changing, INTERVAL_MICROS);
                 Rig.sleep(Duration.ofMillis(1_500));
             }
             rig.pause();
@@ -130,7 +131,7 @@ public final class FanIn implements Bench {
         }
         for (Way way : Way.values()) {
             if (way != Way.SWELL) {
-                rig.drive(way.label(), 1, way == Way.PER_HANDLE ? INTERVAL_MICROS : INTERVAL_MICROS / 10);
+                rig.site.drive(way.label(), 1, way == Way.PER_HANDLE ? INTERVAL_MICROS : INTERVAL_MICROS / 10);
                 rig.awaitCompiled(Duration.ofSeconds(4));
                 rig.pause();
             }
@@ -138,7 +139,7 @@ public final class FanIn implements Bench {
     }
 
     private static void warmUpByDraining(Rig rig, int first, int rows, boolean quick) {
-        rig.admit(first, FanInCase.PROCESSES);
+        rig.site.admit(first, FanInCase.PROCESSES);
         rig.sender.ask(
                 "drain", Map.of("first", first, "count", FanInCase.PROCESSES, "rows", rows, "firstDeployment", 0));
         Rig.sleep(Duration.ofSeconds(quick ? 4 : 8));
@@ -157,7 +158,7 @@ public final class FanIn implements Bench {
 
     private void measure(Rig rig, FanInCase one, Lengths lengths) {
         rig.idle.ask("taken", Map.of("forget", true));
-        rig.drive(one.way.label(), one.changing, INTERVAL_MICROS);
+        rig.site.drive(one.way.label(), one.changing, INTERVAL_MICROS);
         Rig.sleep(one.isSwell() ? SWELL_SETTLES : NAIVE_SETTLES);
         rig.idle.ask("taken", Map.of("forget", false));
         rig.controller.ask("ages");
@@ -175,7 +176,7 @@ public final class FanIn implements Bench {
     private static void requireSane(Rig rig, FanInCase one, Measured measured, JsonNode look) {
         BenchFailure.unless(measured.lost() == 0, "reports were not acknowledged in time: " + measured);
         if (one.isSwell()) {
-            rig.requireEqualTotals();
+            rig.site.requireEqualTotals();
             return;
         }
         long sent = look.get("ongoing").asLong();

@@ -2,6 +2,7 @@ package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.Rig;
@@ -54,18 +55,18 @@ public final class Fleet implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
+    public BenchReport run(BenchMain.Call call) {
         try (Rig rig = new Rig(configuration(), CONTROLLER_HEAP_MEBIBYTES, SENDER_HEAP_MEBIBYTES, "")) {
-            begin(rig, quick);
+            begin(rig, call.quick());
             double empty = heap(rig.idle.ask("gc"));
-            Measured steady = measure(rig, "steady", quick ? 5 : 20);
+            Measured steady = measure(rig, "steady", call.quick() ? 5 : 20);
             report.must(Must.atMost("controller CPU, steady load", "cores", 1, cores(steady)));
             double heap = liveHeap(rig, empty, "steady");
             report.must(Must.atMost("live heap beyond an empty controller's, steady load", "MiB", 256, heap));
-            burst(rig, quick, empty, heap);
-            backToNormal(rig, quick, steady);
+            burst(rig, call.quick(), empty, heap);
+            backToNormal(rig, call.quick(), steady);
             rig.pause();
-            rig.requireEqualTotals();
+            rig.site.requireEqualTotals();
             loseOne(rig);
             moveController(rig);
         }
@@ -85,9 +86,9 @@ public final class Fleet implements Bench {
     }
 
     private static void begin(Rig rig, boolean quick) {
-        rig.admitHosts(0, PROCESSES, true);
+        rig.site.admitHosts(0, PROCESSES, true);
         rig.site.create(0, PROCESSES, DEPLOYMENTS, DEPLOYMENTS);
-        rig.drive("swell", 1, INTERVAL_MICROS);
+        rig.site.drive("swell", 1, INTERVAL_MICROS);
         rig.awaitCompiled(Duration.ofSeconds(quick ? 20 : 60));
         Rig.await("the replicas", () -> number(rig, "running") == (long) REPLICAS_EACH * DEPLOYMENTS);
     }
@@ -110,7 +111,7 @@ public final class Fleet implements Bench {
      */
     private void burst(Rig rig, boolean quick, double empty, double steadyHeap) {
         SleeperProbes probes = new SleeperProbes(rig, PROCESSES + 1, DEPLOYMENTS, quick ? 20 : SLEEPERS);
-        rig.drive("swell", 1, INTERVAL_MICROS / 10);
+        rig.site.drive("swell", 1, INTERVAL_MICROS / 10);
         Rig.sleep(Duration.ofSeconds(3));
         probes.send();
         measure(rig, "burst-10x", quick ? 5 : 20);
@@ -127,7 +128,7 @@ public final class Fleet implements Bench {
     }
 
     private void backToNormal(Rig rig, boolean quick, Measured steady) {
-        rig.drive("swell", 1, INTERVAL_MICROS);
+        rig.site.drive("swell", 1, INTERVAL_MICROS);
         Rig.sleep(Duration.ofMillis(2 * INTERVAL_MICROS / 1_000));
         Measured after = measure(rig, "after-burst", quick ? 5 : 10);
         double share = after.messagesPerSecond() / steady.messagesPerSecond();
@@ -163,10 +164,10 @@ public final class Fleet implements Bench {
      * A new process replaces the lost one. Then the controller's node leaves, and the controller fails over to another.
      */
     private void moveController(Rig rig) {
-        rig.admit(PROCESSES, 1);
+        rig.site.admit(PROCESSES, 1);
         rig.site.create(PROCESSES, 1, DEPLOYMENTS, DEPLOYMENTS);
         letTargetsRest(rig);
-        rig.requireEqualTotals();
+        rig.site.requireEqualTotals();
         try (ControllerMove move = new ControllerMove(rig.site, configuration(), CONTROLLER_HEAP_MEBIBYTES)) {
             move.expect(0, PROCESSES - 1, true).expect(PROCESSES, 1, false).run();
             requireNothingLowered("the controller moved", move.successor().ask("scalings"));
@@ -190,7 +191,7 @@ public final class Fleet implements Bench {
      * than load.
      */
     private static void letTargetsRest(Rig rig) {
-        rig.drive("swell", 0, INTERVAL_MICROS);
+        rig.site.drive("swell", 0, INTERVAL_MICROS);
         Rig.sleep(Duration.ofSeconds(13));
     }
 

@@ -35,7 +35,7 @@ final class LoadCases {
 
     LoadCases(Rig rig) {
         this.rig = rig;
-        rig.admitHosts(FIRST_HOST, HOSTS, false);
+        rig.site.admitHosts(FIRST_HOST, HOSTS, false);
     }
 
     static String configuration(int deployments) {
@@ -53,9 +53,9 @@ final class LoadCases {
      */
     void warmUp(LoadCase largest, int quickly, int naively) {
         begin(largest);
-        rig.drive(Way.SWELL.label(), 1, INTERVAL_MICROS / 10);
+        rig.site.drive(Way.SWELL.label(), 1, INTERVAL_MICROS / 10);
         rig.awaitCompiled(Duration.ofSeconds(quickly));
-        rig.drive(Way.PER_HANDLE.label(), 1, INTERVAL_MICROS);
+        rig.site.drive(Way.PER_HANDLE.label(), 1, INTERVAL_MICROS);
         rig.awaitCompiled(Duration.ofSeconds(naively));
         end();
     }
@@ -70,12 +70,12 @@ final class LoadCases {
 
     void measure(LoadCase one, Duration length) {
         begin(one);
-        rig.drive(one.way.label(), 1, INTERVAL_MICROS);
+        rig.site.drive(one.way.label(), 1, INTERVAL_MICROS);
         Rig.sleep(SETTLES);
         Measured measured = rig.measure(length);
         rig.pause();
         if (one.isSwell()) {
-            rig.requireEqualTotals();
+            rig.site.requireEqualTotals();
         }
         JsonNode look = rig.sender.ask("look");
         BenchFailure.unless(
@@ -89,7 +89,7 @@ final class LoadCases {
     }
 
     private void begin(LoadCase one) {
-        rig.admit(nextProcess, one.processes);
+        rig.site.admit(nextProcess, one.processes);
         rig.site.create(nextProcess, one.processes, one.handles, one.deployments);
         nextProcess += one.processes;
     }

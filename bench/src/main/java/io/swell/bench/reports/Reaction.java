@@ -2,6 +2,7 @@ package io.swell.bench.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.Rig;
@@ -48,17 +49,17 @@ public final class Reaction implements Bench {
     }
 
     @Override
-    public BenchReport run(boolean quick) {
-        int wakeUps = WARM_UPS + (quick ? 60 : 400);
-        int probes = WARM_UPS + (quick ? 60 : 400);
-        int intervals = quick ? 10 : 40;
+    public BenchReport run(BenchMain.Call call) {
+        int wakeUps = WARM_UPS + (call.quick() ? 60 : 400);
+        int probes = WARM_UPS + (call.quick() ? 60 : 400);
+        int intervals = call.quick() ? 10 : 40;
         int sleepers = wakeUps + probes + PROCESSES * (WARM_UP_INTERVALS + 2 * intervals);
         try (Rig rig = new Rig(configuration(BUSY + sleepers), 1_024, 1_024);
                 ChildJvm one = worker(rig, "worker-one", BUSY + wakeUps);
                 ChildJvm two = worker(rig, "worker-two", BUSY + wakeUps)) {
-            rig.admitHosts(0, PROCESSES, true);
+            rig.site.admitHosts(0, PROCESSES, true);
             rig.sender.ask("create", Map.of("first", 0, "count", PROCESSES, "handles", BUSY, "deployments", BUSY));
-            rig.drive("swell", 1, 1_000_000);
+            rig.site.drive("swell", 1, 1_000_000);
             for (ChildJvm worker : List.of(one, two)) {
                 Rig.await("the worker to join", () -> worker.ask("up").get("up").asBoolean());
                 worker.ask("handles", Map.of("first", BUSY, "deployments", wakeUps, "each", HANDLES_EACH));

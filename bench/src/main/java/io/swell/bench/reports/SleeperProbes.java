@@ -31,7 +31,7 @@ final class SleeperProbes {
         this.process = process;
         this.first = first;
         this.count = count;
-        rig.admit(process, 1);
+        rig.site.admit(process, 1);
     }
 
     int count() {

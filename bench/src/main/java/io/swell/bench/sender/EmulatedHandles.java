@@ -2,22 +2,16 @@ package io.swell.bench.sender;
 
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.naive.NaiveReports.ColumnarReport;
-import io.swell.bench.naive.NaiveReports.GroupedReport;
 import io.swell.bench.naive.NaiveReports.HandleReport;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.report.EmulatedPusher;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** The handles of one emulated process. They have real meters; their requests exist only as counts in these. */
 final class EmulatedHandles {
-
-    /** Most handles in one {@link GroupedReport}: a larger message would not fit into an Artery frame. */
-    private static final int RECORDS_PER_MESSAGE = 500;
 
     private static final int REPLICAS = 4;
     private static final int MOST_RUNNING = 3;
@@ -100,18 +94,6 @@ final class EmulatedHandles {
                 names[handle] + "-d",
                 0);
         return new HandleReport(deployments[handle].name(), names[handle], load.queued(), byReplica, nowNanos);
-    }
-
-    List<GroupedReport> records(long nowNanos) {
-        List<GroupedReport> reports = new ArrayList<>();
-        for (int from = 0; from < meters.length; from += RECORDS_PER_MESSAGE) {
-            List<HandleReport> some = new ArrayList<>();
-            for (int i = from; i < Math.min(meters.length, from + RECORDS_PER_MESSAGE); i++) {
-                some.add(report(i, nowNanos));
-            }
-            reports.add(new GroupedReport(process, some, nowNanos));
-        }
-        return reports;
     }
 
     ColumnarReport columns(long nowNanos) {

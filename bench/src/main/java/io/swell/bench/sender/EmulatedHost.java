@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -100,7 +101,9 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
         String version = order.spec().version();
         return changed(
                 order.replica(),
-                id -> replicas.putIfAbsent(id, new HostedReplica(id, version, ReplicaPhase.RUNNING, "", replica)));
+                id -> replicas.putIfAbsent(
+                        id,
+                        new HostedReplica(id, version, ReplicaPhase.RUNNING, "", replica, OptionalInt.empty(), 0, "")));
     }
 
     private Behavior<HostCommand> onDrainReplica(DrainReplica order) {
@@ -108,7 +111,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 order.replica(),
                 id -> replicas.computeIfPresent(
                         id,
-                        (same, held) -> new HostedReplica(id, held.version(), ReplicaPhase.DRAINED, "", held.ref())));
+                        (same, held) -> new HostedReplica(
+                                id, held.version(), ReplicaPhase.DRAINED, "", held.ref(), OptionalInt.empty(), 0, "")));
     }
 
     private Behavior<HostCommand> changed(ReplicaId id, Consumer<ReplicaId> change) {

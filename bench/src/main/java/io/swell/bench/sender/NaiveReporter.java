@@ -28,7 +28,6 @@ final class NaiveReporter {
     List<WireMessage> report(Way way, int from, int to, long nowNanos) {
         List<WireMessage> messages = new ArrayList<>();
         switch (way) {
-            case GROUPED_RECORDS -> messages.addAll(handles.records(nowNanos));
             case GROUPED_COLUMNAR -> messages.add(handles.columns(nowNanos));
             case PER_HANDLE -> {
                 for (int handle = from; handle < to; handle++) {

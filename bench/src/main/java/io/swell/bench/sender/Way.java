@@ -7,9 +7,6 @@ public enum Way {
     /** One message per handle. */
     PER_HANDLE("per-handle"),
 
-    /** All handles of a process together, one record each. */
-    GROUPED_RECORDS("grouped-records"),
-
     /** All handles of a process in one message, as columns. */
     GROUPED_COLUMNAR("grouped-columnar"),
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.bench.naive.NaiveReports.ColumnarReport;
-import io.swell.bench.naive.NaiveReports.GroupedReport;
 import io.swell.bench.naive.NaiveReports.HandleReport;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.ProcessId;
@@ -45,18 +44,6 @@ class EmulatedHandlesTest {
             ongoing += ongoing(handles.report(i, 6 * SECOND));
         }
         assertThat(ongoing).isEqualTo(handles.ongoing());
-    }
-
-    @Test
-    void groupedRecordsContainAllOngoingRequestsAndFitIntoAFrame() {
-        List<GroupedReport> reports = handles.records(6 * SECOND);
-
-        assertThat(reports).hasSize(3).allMatch(report -> report.handles().size() <= 500);
-        assertThat(reports.stream()
-                        .flatMap(report -> report.handles().stream())
-                        .mapToLong(EmulatedHandlesTest::ongoing)
-                        .sum())
-                .isEqualTo(handles.ongoing());
     }
 
     @Test

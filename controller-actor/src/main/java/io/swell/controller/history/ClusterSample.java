@@ -24,9 +24,4 @@ public record ClusterSample(
 
     /** Requests that arrived in one of the {@link ArrivalPeriods}. */
     public record Arrivals(DeploymentId deployment, long fromMillis, long toMillis, long requests) {}
-
-    /** A sample with values for charts only. */
-    public ClusterSample(long fromMillis, long toMillis, List<DeploymentSample> changed) {
-        this(fromMillis, toMillis, changed, List.of(), Map.of());
-    }
 }

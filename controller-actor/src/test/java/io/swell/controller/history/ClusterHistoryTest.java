@@ -9,6 +9,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DeploymentHistory;
 import io.swell.shared.protocol.DeploymentHistory.Measure;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class ClusterHistoryTest {
     private final ClusterHistory history = new ClusterHistory();
 
     private void sample(long from, long to, DeploymentSample... changed) {
-        history.add(new ClusterSample(from, to, List.of(changed)));
+        history.add(new ClusterSample(from, to, List.of(changed), List.of(), Map.of()));
     }
 
     private static DeploymentSample echo(long arrivals, double ongoing, int running) {
@@ -116,8 +117,8 @@ class ClusterHistoryTest {
     @Test
     void continuesAfterAnotherControllerAndMarksTheGap() {
         ClusterHistory before = new ClusterHistory();
-        before.add(new ClusterSample(START, START + 2_000, List.of(echo(7, 3, 2))));
-        before.add(new ClusterSample(START + 2_000, START + 60_000, List.of()));
+        before.add(new ClusterSample(START, START + 2_000, List.of(echo(7, 3, 2)), List.of(), Map.of()));
+        before.add(new ClusterSample(START + 2_000, START + 60_000, List.of(), List.of(), Map.of()));
 
         history.take(before.steps(ECHO, ClusterHistory.COPIED_MILLIS, START, 3));
         history.take(before.steps(ECHO, ClusterHistory.COPIED_MILLIS, START, 3));
@@ -148,7 +149,9 @@ class ClusterHistoryTest {
         there.add(new ClusterSample(
                 fromMillis,
                 fromMillis + 20_000,
-                List.of(new DeploymentSample(deployment, new Requests(1, 0, 0, 0), 1, new Levels(1, 0, 1, 1, 0, 0)))));
+                List.of(new DeploymentSample(deployment, new Requests(1, 0, 0, 0), 1, new Levels(1, 0, 1, 1, 0, 0))),
+                List.of(),
+                Map.of()));
         return there.steps(deployment, ClusterHistory.COPIED_MILLIS, fromMillis, 1);
     }
 

@@ -12,6 +12,7 @@ import io.swell.shared.protocol.HistoryCommand;
 import io.swell.shared.protocol.HistoryCommand.KeepCopy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HistoryCopiesTest {
@@ -22,7 +23,7 @@ class HistoryCopiesTest {
     static ClusterHistory busy(int deployments) {
         ClusterHistory history = new ClusterHistory();
         for (long now = START; now < START + 60_000; now += 2_000) {
-            history.add(new ClusterSample(now, now + 2_000, requests(deployments)));
+            history.add(new ClusterSample(now, now + 2_000, requests(deployments), List.of(), Map.of()));
         }
         return history;
     }
@@ -56,7 +57,7 @@ class HistoryCopiesTest {
         copies.update(List.of(keeper.getRef()));
         assertThat(keeper.hasMessages()).as("a message without a change").isFalse();
 
-        history.add(new ClusterSample(START + 60_000, START + 82_000, requests(100)));
+        history.add(new ClusterSample(START + 60_000, START + 82_000, requests(100), List.of(), Map.of()));
         copies.update(List.of(keeper.getRef()));
         keeper.getAllReceived().forEach(message -> ((KeepCopy) message).copies().forEach(there::take));
         for (DeploymentId deployment : history.deploymentsAfter("")) {

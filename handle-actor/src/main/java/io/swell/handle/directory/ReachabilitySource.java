@@ -50,9 +50,4 @@ public interface ReachabilitySource {
             subscriptions.tell(Subscribe.create(removal, MemberRemoved.class));
         };
     }
-
-    /** All nodes are reachable: for a process without a cluster. */
-    static ReachabilitySource always() {
-        return directory -> {};
-    }
 }

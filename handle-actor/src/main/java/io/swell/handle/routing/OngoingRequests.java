@@ -71,11 +71,6 @@ public final class OngoingRequests {
      *
      * @param abandonNanos how often a replica is asked about a request whose caller has given up
      */
-    public OngoingRequests(DeploymentId deployment, LoadMeter meter, long abandonNanos) {
-        this(deployment, meter, abandonNanos, (context, outcome, waitedNanos, tookNanos) -> {});
-    }
-
-    /** The same with a listener. */
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, long abandonNanos, Listener listener) {
         this.deployment = deployment;
         this.meter = meter;

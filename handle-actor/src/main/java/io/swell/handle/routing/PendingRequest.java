@@ -87,11 +87,6 @@ public final class PendingRequest {
 
     private boolean answered;
 
-    /** A new request without a context; its caller is answered exactly once. */
-    public PendingRequest(Object content, Consumer<RequestOutcome> caller, long nowNanos, long timeoutNanos) {
-        this(content, CallContext.NONE, CallChain.NONE, false, caller, nowNanos, timeoutNanos);
-    }
-
     /** A request that arrives now; the caller is told its outcome exactly once. */
     public PendingRequest(
             Object content,

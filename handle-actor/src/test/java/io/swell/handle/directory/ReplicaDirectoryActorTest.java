@@ -57,9 +57,8 @@ class ReplicaDirectoryActorTest {
     private final TestProbe<ReplicaCommand> r1 = kit.createTestProbe("r1");
     private final TestProbe<ReplicaCommand> r2 = kit.createTestProbe("r2");
     private final ActorRef<DirectoryCommand> directory = kit.spawn(ReplicaDirectoryActor.create(
-            new HandleSettings(GRACE, MILLI, MILLI, MILLI, GRACE),
-            ReachabilitySource.always(),
-            (term, version) -> noted.getRef().tell(new Noted(term, version))));
+            new HandleSettings(GRACE, MILLI, MILLI, MILLI, GRACE), directory -> {}, (term, version) -> noted.getRef()
+                    .tell(new Noted(term, version))));
 
     @AfterEach
     void close() {

@@ -22,6 +22,7 @@ import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingHeader;
 import io.swell.shared.recording.RecordingReader;
 import io.swell.shared.recording.RecordingReader.Entry;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ class LoadRecorderActorTest {
 
     private static List<Entry> read(Path file) throws IOException, DamagedRecording {
         List<Entry> entries = new ArrayList<>();
-        try (RecordingReader reader = RecordingReader.open(file)) {
+        try (RecordingReader reader = RecordingReader.of(new BufferedInputStream(Files.newInputStream(file)))) {
             for (@Nullable Entry entry = reader.next(); entry != null; entry = reader.next()) {
                 entries.add(entry);
             }

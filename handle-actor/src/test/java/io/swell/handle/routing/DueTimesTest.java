@@ -3,6 +3,8 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,6 +73,6 @@ class DueTimesTest {
     }
 
     private static PendingRequest dueAt(long nanos) {
-        return new PendingRequest("r", outcome -> {}, nanos - 1, 1);
+        return new PendingRequest("r", CallContext.NONE, CallChain.NONE, false, outcome -> {}, nanos - 1, 1);
     }
 }

@@ -4,6 +4,8 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +43,7 @@ final class Loads {
     }
 
     static PendingRequest request() {
-        return new PendingRequest("request", outcome -> {}, 0, 1);
+        return new PendingRequest("request", CallContext.NONE, CallChain.NONE, false, outcome -> {}, 0, 1);
     }
 
     static PendingRequest assignNext(OngoingRequests ongoing, ReplicaLoad replica, long sloWaitNanos, long now) {

@@ -15,6 +15,8 @@ import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,8 @@ class OngoingRequestsTest {
     private static final NotRunning STOPPED = new NotRunning(Loads.ECHO, "stopped");
 
     private final LoadMeter meter = new LoadMeter(0);
-    private final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, ABANDON);
+    private final OngoingRequests ongoing =
+            new OngoingRequests(Loads.ECHO, meter, ABANDON, (context, outcome, waited, took) -> {});
     private final ReplicaLoad replica = Loads.replica(0);
     private final List<RequestOutcome> answers = new ArrayList<>();
 
@@ -229,7 +232,7 @@ class OngoingRequestsTest {
     }
 
     private PendingRequest request(long now) {
-        return new PendingRequest("request", answers::add, now, TIMEOUT);
+        return new PendingRequest("request", CallContext.NONE, CallChain.NONE, false, answers::add, now, TIMEOUT);
     }
 
     private PendingRequest assigned(long now) {

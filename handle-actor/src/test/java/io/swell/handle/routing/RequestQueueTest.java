@@ -3,6 +3,8 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -20,8 +22,10 @@ class RequestQueueTest {
 
     @Test
     void servesTheNewestOnceTheOldestHasWaitedForHalfOfItsTime() {
-        PendingRequest oldest = new PendingRequest("oldest", outcome -> {}, 0, 100);
-        PendingRequest newest = new PendingRequest("newest", outcome -> {}, 40, 100);
+        PendingRequest oldest =
+                new PendingRequest("oldest", CallContext.NONE, CallChain.NONE, false, outcome -> {}, 0, 100);
+        PendingRequest newest =
+                new PendingRequest("newest", CallContext.NONE, CallChain.NONE, false, outcome -> {}, 40, 100);
         queue.offer(oldest, RequestQueue.UNLIMITED);
         queue.offer(newest, RequestQueue.UNLIMITED);
 
@@ -122,6 +126,6 @@ class RequestQueueTest {
     }
 
     private static PendingRequest request(String name) {
-        return new PendingRequest(name, outcome -> {}, 0, 1);
+        return new PendingRequest(name, CallContext.NONE, CallChain.NONE, false, outcome -> {}, 0, 1);
     }
 }

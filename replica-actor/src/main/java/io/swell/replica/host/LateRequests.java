@@ -31,7 +31,8 @@ public final class LateRequests {
                 ActorPath replica = letter.recipient().path();
                 if (letter.message() instanceof Execute execute
                         && replica.parent().equals(host)) {
-                    execute.replyTo().tell(new RequestRefused(execute.requestId(), replicaNamed(replica.name()), true));
+                    execute.replyTo()
+                            .tell(new RequestRefused(execute.requestId(), replicaNamed(replica.name()), true, false));
                 }
                 return Behaviors.same();
             });

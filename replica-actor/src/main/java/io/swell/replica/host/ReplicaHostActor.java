@@ -95,12 +95,6 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     /** Registers itself as {@link ServiceKeys#REPLICA_HOST}. Fails at once if its dispatcher is not configured. */
     public static Behavior<HostCommand> create(
-            ProcessId process, ReplicaHostSettings settings, HandlerFactories factories) {
-        return create(process, settings, factories, ReplicaListener.NONE);
-    }
-
-    /** The same with a listener. */
-    public static Behavior<HostCommand> create(
             ProcessId process, ReplicaHostSettings settings, HandlerFactories factories, ReplicaListener listener) {
         return Behaviors.setup(context -> Behaviors.withTimers(
                 timers -> new ReplicaHostActor(context, timers, process, settings, factories, listener)));

@@ -17,6 +17,8 @@ import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +48,9 @@ final class ReplicaHostLeaveTest {
         PromisedHandler handler = PromisedHandler.started();
         fixture.handlers.add(handler);
         HostedReplica hosted = fixture.running(replica);
-        hosted.ref().tell(new ReplicaCommand.Execute(1, Payload.of("text"), LIMIT, handle.getRef()));
+        hosted.ref()
+                .tell(new ReplicaCommand.Execute(
+                        1, Payload.of("text"), LIMIT, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
         return handler.nextBegun();
     }
 
@@ -142,7 +146,7 @@ final class ReplicaHostLeaveTest {
     @Test
     void leavesAfterTheTimeLimitEvenIfReplicasRun() {
         fixture.handlers.add(new PromisedHandler()); // neither starts nor stops
-        ReplicaSpec patient = new ReplicaSpec("v1", "", "", 1, LIMIT.multipliedBy(10));
+        ReplicaSpec patient = new ReplicaSpec("v1", "", "", 1, LIMIT.multipliedBy(10), 0);
         fixture.host.tell(new StartReplica(HostFixture.TERM, A, patient));
         leave();
         fixture.time.timePasses(LIMIT.minusMillis(1));

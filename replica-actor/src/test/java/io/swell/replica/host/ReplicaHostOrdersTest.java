@@ -28,6 +28,8 @@ import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ServiceKeys;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -63,9 +65,18 @@ final class ReplicaHostOrdersTest {
         fixture.stop(A);
         watcher.expectTerminated(replica.ref());
 
-        replica.ref().tell(new ReplicaCommand.Execute(7, Payload.of("late"), Duration.ofSeconds(9), handle.getRef()));
+        replica.ref()
+                .tell(new ReplicaCommand.Execute(
+                        7,
+                        Payload.of("late"),
+                        Duration.ofSeconds(9),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
 
-        handle.expectMessage(new HandleCommand.RequestRefused(7, A, true));
+        handle.expectMessage(new HandleCommand.RequestRefused(7, A, true, false));
     }
 
     @Test
@@ -104,7 +115,16 @@ final class ReplicaHostOrdersTest {
         HostedReplica replica = fixture.running(A);
         TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
 
-        replica.ref().tell(new ReplicaCommand.Execute(1, Payload.of("text"), Duration.ofSeconds(5), handle.getRef()));
+        replica.ref()
+                .tell(new ReplicaCommand.Execute(
+                        1,
+                        Payload.of("text"),
+                        Duration.ofSeconds(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
 
         handler.nextBegun().promise().complete("summary");
         assertThat(handle.expectMessageClass(HandleCommand.RequestCompleted.class)
@@ -151,7 +171,16 @@ final class ReplicaHostOrdersTest {
         fixture.handlers.add(handler);
         HostedReplica replica = fixture.running(A);
         TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
-        replica.ref().tell(new ReplicaCommand.Execute(1, Payload.of("text"), Duration.ofSeconds(5), handle.getRef()));
+        replica.ref()
+                .tell(new ReplicaCommand.Execute(
+                        1,
+                        Payload.of("text"),
+                        Duration.ofSeconds(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
         PromisedHandler.Begun begun = handler.nextBegun();
 
         fixture.drain(A);
@@ -208,7 +237,7 @@ final class ReplicaHostOrdersTest {
 
     @Test
     void reportsAnInvalidHandlerConfigurationAsAFailedStart() {
-        fixture.host.tell(new StartReplica(TERM, A, new ReplicaSpec("v1", "", "a = ${gone}", 1, Duration.ZERO)));
+        fixture.host.tell(new StartReplica(TERM, A, new ReplicaSpec("v1", "", "a = ${gone}", 1, Duration.ZERO, 0)));
 
         assertThat(fixture.awaitPhase(A, START_FAILED).detail())
                 .startsWith(
@@ -224,7 +253,16 @@ final class ReplicaHostOrdersTest {
         TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
         HostedReplica doomed = requireNonNull(fixture.shown.get(B));
 
-        doomed.ref().tell(new ReplicaCommand.Execute(1, Payload.of("go"), Duration.ofSeconds(5), handle.getRef()));
+        doomed.ref()
+                .tell(new ReplicaCommand.Execute(
+                        1,
+                        Payload.of("go"),
+                        Duration.ofSeconds(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
 
         fixture.awaitPhases(Map.of(A, RUNNING, B, CRASHED));
         assertThat(fixture.shown.get(B))

@@ -24,6 +24,8 @@ import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +162,15 @@ final class ReplicaHostReportsTest {
         running.replicas()
                 .get(0)
                 .ref()
-                .tell(new Execute(1, Payload.of("long job"), Duration.ofMinutes(5), handle.getRef()));
+                .tell(new Execute(
+                        1,
+                        Payload.of("long job"),
+                        Duration.ofMinutes(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
         handler.nextBegun();
         fixture.controller.expectNoMessage(Duration.ZERO);
 

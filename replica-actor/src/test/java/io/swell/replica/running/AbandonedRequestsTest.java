@@ -15,6 +15,8 @@ import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +64,7 @@ final class AbandonedRequestsTest {
     private ActiveRequest begin(Duration callerWaits) {
         TestInbox<HandleCommand> handle = TestInbox.create();
         ActiveRequest request = new ActiveRequest(
-                new Execute(1, Payload.of("x"), callerWaits, handle.getRef()),
+                new Execute(1, Payload.of("x"), callerWaits, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE),
                 TestSystems.replica("a"),
                 new CallGraph(),
                 new ReplicaLog("a"),
@@ -175,7 +177,8 @@ final class AbandonedRequestsTest {
                     ReplicaActor.props(TestSystems.DISPATCHER));
             host.expectMessageClass(ReplicaNews.Started.class);
 
-            replica.tell(new Execute(1, Payload.of("x"), Duration.ofDays(365), handle.getRef()));
+            replica.tell(new Execute(
+                    1, Payload.of("x"), Duration.ofDays(365), handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
 
             handle.expectMessageClass(RequestCompleted.class);
         } finally {

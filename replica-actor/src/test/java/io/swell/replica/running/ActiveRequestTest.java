@@ -7,6 +7,8 @@ import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +20,8 @@ final class ActiveRequestTest {
 
     private ActiveRequest lasting(Duration remaining) {
         TestInbox<HandleCommand> handle = TestInbox.create();
-        Execute execute = new Execute(1, Payload.of("text"), remaining, handle.getRef());
+        Execute execute =
+                new Execute(1, Payload.of("text"), remaining, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE);
         return new ActiveRequest(execute, TestSystems.replica("a"), new CallGraph(), new ReplicaLog("a"), nanos::get);
     }
 

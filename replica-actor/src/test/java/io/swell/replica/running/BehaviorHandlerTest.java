@@ -10,6 +10,8 @@ import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +84,8 @@ final class BehaviorHandlerTest {
                 })),
                 Duration.ofSeconds(1));
         Duration timeout = Duration.ofMillis(10);
-        hanging.tell(new ReplicaCommand.Execute(1, Payload.of("text"), timeout, fixture.handle.getRef()));
+        hanging.tell(new ReplicaCommand.Execute(
+                1, Payload.of("text"), timeout, fixture.handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
         var replyTo = received.receiveMessage().replyTo();
         fixture.time.timePasses(timeout);
 

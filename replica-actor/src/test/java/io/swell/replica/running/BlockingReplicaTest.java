@@ -16,6 +16,8 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -113,7 +115,16 @@ final class BlockingReplicaTest {
             }
         });
         HostedReplica running = fixture.running(A);
-        running.ref().tell(new Execute(1, Payload.of("text"), Duration.ofMinutes(5), handle.getRef()));
+        running.ref()
+                .tell(new Execute(
+                        1,
+                        Payload.of("text"),
+                        Duration.ofMinutes(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
     }
 }

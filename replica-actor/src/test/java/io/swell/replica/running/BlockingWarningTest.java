@@ -14,6 +14,8 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,7 +56,15 @@ final class BlockingWarningTest {
 
         warning(Slow.class.getName() + " blocks its replica's thread for ").expect(fixture.kit.system(), () -> {
             for (int id = 1; id <= BlockingCalls.FEWEST; id++) {
-                replica.tell(new Execute(id, Payload.of("text"), Duration.ofMinutes(5), handle.getRef()));
+                replica.tell(new Execute(
+                        id,
+                        Payload.of("text"),
+                        Duration.ofMinutes(5),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
             }
             for (int id = 1; id <= BlockingCalls.FEWEST; id++) {
                 handle.expectMessageClass(RequestCompleted.class);

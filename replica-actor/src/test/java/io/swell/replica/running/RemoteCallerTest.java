@@ -26,6 +26,8 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -105,7 +107,8 @@ final class RemoteCallerTest {
 
     private void call(long id, Object request) throws NotSerializableException {
         Payload payload = Payload.of(request).encode(serialization);
-        remote.tell(new ReplicaCommand.Execute(id, payload, LONG, handle.getRef()));
+        remote.tell(
+                new ReplicaCommand.Execute(id, payload, LONG, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
     }
 
     @Test
@@ -161,18 +164,21 @@ final class RemoteCallerTest {
         TestProbe<HandleCommand> near = replicaSide.createTestProbe(HandleCommand.class);
         Payload waiting = Payload.of(new Letter("wait", 1));
         for (int id = 1; id <= 5; id++) {
-            local.tell(new ReplicaCommand.Execute(id, waiting, LONG, near.getRef(), 1, 0));
+            local.tell(new ReplicaCommand.Execute(
+                    id, waiting, LONG, near.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
         }
         Payload letter = Payload.of(new Letter("hello", 1)).encode(serialization);
-        remote.tell(new ReplicaCommand.Execute(10, letter, LONG, handle.getRef(), 1, 0));
+        remote.tell(
+                new ReplicaCommand.Execute(10, letter, LONG, handle.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
         handle.expectMessage(LONG, new RequestRefused(10, ReplicaFixture.REPLICA, false, true));
 
         answers.take().complete("done");
         near.expectMessageClass(RequestCompleted.class, LONG);
-        local.tell(new ReplicaCommand.Execute(6, waiting, LONG, near.getRef(), 1, 0));
+        local.tell(new ReplicaCommand.Execute(6, waiting, LONG, near.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
         near.expectMessage(new RequestRefused(6, ReplicaFixture.REPLICA, false, true));
         handle.expectMessage(LONG, new SlotOffered(ReplicaFixture.REPLICA, false));
-        remote.tell(new ReplicaCommand.Execute(11, letter, LONG, handle.getRef(), 1, 0));
+        remote.tell(
+                new ReplicaCommand.Execute(11, letter, LONG, handle.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
 
         assertThat(handle.expectMessageClass(RequestCompleted.class, LONG).requestId())
                 .isEqualTo(11);
@@ -196,8 +202,9 @@ final class RemoteCallerTest {
         // a new handle.
         handle.awaitAssert(LONG, () -> {
             TestProbe<HandleCommand> caller = handleSide.createTestProbe();
-            late.tell(new ReplicaCommand.Execute(6, request, LONG, caller.getRef()));
-            return caller.expectMessage(Duration.ofMillis(500), new RequestRefused(6, replica, true));
+            late.tell(new ReplicaCommand.Execute(
+                    6, request, LONG, caller.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
+            return caller.expectMessage(Duration.ofMillis(500), new RequestRefused(6, replica, true, false));
         });
     }
 

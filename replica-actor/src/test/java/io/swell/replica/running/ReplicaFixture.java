@@ -14,6 +14,8 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.Payload;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 
 /** A replica with probes as host and handle. */
@@ -68,7 +70,15 @@ final class ReplicaFixture implements AutoCloseable {
     }
 
     ReplicaCommand.Execute request(long id, Object request) {
-        return new ReplicaCommand.Execute(id, Payload.of(request), Duration.ofSeconds(30), handle.getRef());
+        return new ReplicaCommand.Execute(
+                id,
+                Payload.of(request),
+                Duration.ofSeconds(30),
+                handle.getRef(),
+                0,
+                0,
+                CallContext.NONE,
+                CallChain.NONE);
     }
 
     HandleCommand.RequestFailed expectFailure(long id) {

@@ -42,7 +42,7 @@ final class ReplicaLifeTest {
         PromisedHandler slow = new PromisedHandler();
         ActorRef<ReplicaCommand> replica = fixture.start(context -> slow);
         replica.tell(fixture.request(1));
-        fixture.handle.expectMessage(new RequestRefused(1, REPLICA, false));
+        fixture.handle.expectMessage(new RequestRefused(1, REPLICA, false, false));
         fixture.host.expectNoMessage(Duration.ZERO);
 
         slow.start.complete(null);
@@ -135,7 +135,7 @@ final class ReplicaLifeTest {
 
         replica.tell(ReplicaActor.Order.DRAIN);
         replica.tell(fixture.request(2));
-        fixture.handle.expectMessage(new RequestRefused(2, REPLICA, true));
+        fixture.handle.expectMessage(new RequestRefused(2, REPLICA, true, false));
         fixture.host.expectNoMessage(Duration.ZERO);
         begun.promise().complete("finished");
 
@@ -200,7 +200,7 @@ final class ReplicaLifeTest {
         replica.tell(ReplicaActor.Order.STOP);
         slow.awaitStopCall();
         replica.tell(fixture.request(1));
-        fixture.handle.expectMessage(new RequestRefused(1, REPLICA, true));
+        fixture.handle.expectMessage(new RequestRefused(1, REPLICA, true, false));
         slow.stop.complete(null);
 
         fixture.host.expectTerminated(replica);

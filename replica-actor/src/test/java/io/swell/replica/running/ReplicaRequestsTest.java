@@ -61,7 +61,7 @@ final class ReplicaRequestsTest {
         replica.tell(fixture.request(2));
 
         replica.tell(fixture.request(3));
-        fixture.handle.expectMessage(new RequestRefused(3, REPLICA, false));
+        fixture.handle.expectMessage(new RequestRefused(3, REPLICA, false, false));
 
         handler.nextBegun().promise().complete("one");
         assertThat(fixture.expectResponse(1)).isEqualTo("one");
@@ -91,7 +91,8 @@ final class ReplicaRequestsTest {
         var other = fixture.kit.createTestProbe(io.swell.shared.protocol.HandleCommand.class);
         ReplicaCommand.Execute mine = fixture.request(1);
         replica.tell(mine);
-        replica.tell(new ReplicaCommand.Execute(1, mine.request(), mine.remaining(), other.getRef()));
+        replica.tell(new ReplicaCommand.Execute(
+                1, mine.request(), mine.remaining(), other.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
         handler.nextBegun();
 
         handler.nextBegun().promise().complete("for the other");
@@ -162,7 +163,8 @@ final class ReplicaRequestsTest {
         };
         ActorRef<ReplicaCommand> replica = fixture.hosted(hanging, Duration.ofMillis(10));
         ReplicaCommand.Execute request = fixture.request(1);
-        replica.tell(new ReplicaCommand.Execute(1, request.request(), Duration.ZERO, request.replyTo()));
+        replica.tell(new ReplicaCommand.Execute(
+                1, request.request(), Duration.ZERO, request.replyTo(), 0, 0, CallContext.NONE, CallChain.NONE));
 
         fixture.host.awaitAssert(Duration.ofSeconds(20), () -> {
             fixture.time.timePasses(Duration.ofMillis(10));

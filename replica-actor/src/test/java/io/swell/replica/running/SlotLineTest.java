@@ -54,7 +54,14 @@ final class SlotLineTest {
 
     private static Execute request(ActorRef<HandleCommand> handle, long waitedMillis, long nextWaitedMillis) {
         return new Execute(
-                1, Payload.of("x"), Duration.ofSeconds(9), handle, 1 + waitedMillis * 1_000, nextWaitedMillis * 1_000);
+                1,
+                Payload.of("x"),
+                Duration.ofSeconds(9),
+                handle,
+                1 + waitedMillis * 1_000,
+                nextWaitedMillis * 1_000,
+                CallContext.NONE,
+                CallChain.NONE);
     }
 
     @Test
@@ -127,7 +134,7 @@ final class SlotLineTest {
 
     @Test
     void aHandleOfAnOlderVersionTakesFreeSlotsWithoutWaiting() {
-        Execute old = new Execute(1, Payload.of("x"), Duration.ofSeconds(9), C);
+        Execute old = new Execute(1, Payload.of("x"), Duration.ofSeconds(9), C, 0, 0, CallContext.NONE, CallChain.NONE);
         assertThat(line.admits(old, 0, 0)).isFalse();
         assertThat(line.stands(old)).isFalse();
         line.admits(request(A, 1, 0), 0, 0);
@@ -198,7 +205,9 @@ final class SlotLineTest {
                             Duration.ofHours(1),
                             handle,
                             1 + (now - request.arrived()) / 1_000,
-                            next);
+                            next,
+                            CallContext.NONE,
+                            CallChain.NONE);
                     later(distance, () -> arrive(this, request, execute));
                 }
             }

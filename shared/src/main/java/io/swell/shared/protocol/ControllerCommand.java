@@ -103,12 +103,6 @@ public sealed interface ControllerCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
-
-        /** A replica whose requests were not counted. */
-        public HostedReplica(
-                ReplicaId replica, String version, ReplicaPhase phase, String detail, ActorRef<ReplicaCommand> ref) {
-            this(replica, version, phase, detail, ref, OptionalInt.empty(), 0, "");
-        }
     }
 
     /** The phase of a replica. */

@@ -80,16 +80,7 @@ public sealed interface HandleCommand {
      */
     record RequestCompleted(
             long requestId, Payload response, boolean inLine, @JsonInclude(Include.NON_DEFAULT) boolean streaming)
-            implements HandleCommand, WireMessage {
-
-        public RequestCompleted(long requestId, Payload response, boolean inLine) {
-            this(requestId, response, inLine, false);
-        }
-
-        public RequestCompleted(long requestId, Payload response) {
-            this(requestId, response, false);
-        }
-    }
+            implements HandleCommand, WireMessage {}
 
     /**
      * User code failed, or the request or response could not be encoded or decoded.
@@ -97,12 +88,7 @@ public sealed interface HandleCommand {
      * @param inLine as in {@link RequestCompleted}
      */
     record RequestFailed(long requestId, String errorType, String message, boolean inLine)
-            implements HandleCommand, WireMessage {
-
-        public RequestFailed(long requestId, String errorType, String message) {
-            this(requestId, errorType, message, false);
-        }
-    }
+            implements HandleCommand, WireMessage {}
 
     /**
      * The replica has no room or is draining; the request was not begun.
@@ -110,12 +96,7 @@ public sealed interface HandleCommand {
      * @param inLine as in {@link RequestCompleted}
      */
     record RequestRefused(long requestId, ReplicaId replica, boolean draining, boolean inLine)
-            implements HandleCommand, WireMessage {
-
-        public RequestRefused(long requestId, ReplicaId replica, boolean draining) {
-            this(requestId, replica, draining, false);
-        }
-    }
+            implements HandleCommand, WireMessage {}
 
     /**
      * A replica that had refused a request of this process, or asked it to wait, reserves a free slot for it for a

@@ -67,18 +67,7 @@ public sealed interface HostCommand {
             String handlerConfig,
             int maxOngoingRequests,
             Duration gracefulShutdownTimeout,
-            long abandonedRequestMillis) {
-
-        /** A spec without {@code abandoned-request-timeout}. */
-        public ReplicaSpec(
-                String version,
-                String handler,
-                String handlerConfig,
-                int maxOngoingRequests,
-                Duration gracefulShutdownTimeout) {
-            this(version, handler, handlerConfig, maxOngoingRequests, gracefulShutdownTimeout, 0);
-        }
-    }
+            long abandonedRequestMillis) {}
 
     /** Messages of replicas and of the host itself. They never leave the JVM. */
     non-sealed interface Local extends HostCommand {}

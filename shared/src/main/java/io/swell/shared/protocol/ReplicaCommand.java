@@ -73,28 +73,6 @@ public sealed interface ReplicaCommand {
                     chain.priority());
         }
 
-        public Execute(
-                long requestId,
-                Payload request,
-                Duration remaining,
-                ActorRef<HandleCommand> replyTo,
-                long waitedMicros,
-                long nextWaitedMicros) {
-            this(
-                    requestId,
-                    request,
-                    remaining,
-                    replyTo,
-                    waitedMicros,
-                    nextWaitedMicros,
-                    CallContext.NONE,
-                    CallChain.NONE);
-        }
-
-        public Execute(long requestId, Payload request, Duration remaining, ActorRef<HandleCommand> replyTo) {
-            this(requestId, request, remaining, replyTo, 0, 0);
-        }
-
         /** The caller's context. */
         public CallContext context() {
             return new CallContext(callId, traceparent, tracestate);

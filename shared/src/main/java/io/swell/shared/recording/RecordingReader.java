@@ -30,10 +30,6 @@ public final class RecordingReader implements Closeable {
         this.frames = frames;
     }
 
-    public static RecordingReader open(Path file) throws IOException {
-        return new RecordingReader(RecordingFrames.open(file));
-    }
-
     /** Reads from a stream, which should be buffered. */
     public static RecordingReader of(InputStream bytes) {
         return new RecordingReader(new RecordingFrames(bytes));

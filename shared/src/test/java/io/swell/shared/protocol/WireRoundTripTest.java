@@ -348,7 +348,7 @@ class WireRoundTripTest {
 
     @Test
     void anUnencodedPayloadCannotBeSent() {
-        var execute = new HandleCommand.RequestCompleted(1, Payload.of("still an object"));
+        var execute = new HandleCommand.RequestCompleted(1, Payload.of("still an object"), false, false);
 
         assertThatThrownBy(() -> SERIALIZATION.serialize(execute).get())
                 .hasStackTraceContaining("must be encoded before it leaves its JVM");

@@ -30,6 +30,8 @@ import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesPiece;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
@@ -179,8 +181,11 @@ final class WireSamples {
                 new SeedCommand.AskCluster(PROCESS, 5, seed, 1_760_000_000_000L),
                 new SeedCommand.TellCluster(PROCESS, 0, -1),
                 new ReplicaCommand.DeclineSlot(handle),
-                new LargeMessage.Request(new ReplicaCommand.Execute(8, payload, Duration.ZERO, handle, 9, 10), replica),
-                new LargeMessage.Response(new HandleCommand.RequestCompleted(9, payload, true), handle),
+                new LargeMessage.Request(
+                        new ReplicaCommand.Execute(
+                                8, payload, Duration.ZERO, handle, 9, 10, CallContext.NONE, CallChain.NONE),
+                        replica),
+                new LargeMessage.Response(new HandleCommand.RequestCompleted(9, payload, true, false), handle),
                 new StatusPage(status(), StatusPage.Cursor.START, true),
                 new DeploymentAnswer(status().deployments()),
                 new ConfigurationAnswer("{}"),
@@ -284,7 +289,7 @@ final class WireSamples {
     }
 
     private static HostCommand.ReplicaSpec spec() {
-        return new HostCommand.ReplicaSpec("v1", "com.acme.Echo", "greeting = hello", 5, Duration.ofSeconds(20));
+        return new HostCommand.ReplicaSpec("v1", "com.acme.Echo", "greeting = hello", 5, Duration.ofSeconds(20), 0);
     }
 
     static ClusterStatus status() {

@@ -2,7 +2,9 @@ package io.swell.shared.recording;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.recording.RecordingReader.Entry;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +56,7 @@ final class Recordings {
     /** Samples with rows, in order, up to the first damaged place. */
     static List<LoadSample> read(Path file) throws IOException {
         List<LoadSample> samples = new ArrayList<>();
-        try (RecordingReader reader = RecordingReader.open(file)) {
+        try (RecordingReader reader = RecordingReader.of(new BufferedInputStream(Files.newInputStream(file)))) {
             for (@Nullable Entry entry = reader.next(); entry != null; entry = reader.next()) {
                 entry.sample().ifPresent(samples::add);
             }
@@ -67,7 +69,7 @@ final class Recordings {
     /** Headers up to the first damaged place. */
     static List<RecordingHeader> headers(Path file) throws IOException {
         List<RecordingHeader> headers = new ArrayList<>();
-        try (RecordingReader reader = RecordingReader.open(file)) {
+        try (RecordingReader reader = RecordingReader.of(new BufferedInputStream(Files.newInputStream(file)))) {
             for (@Nullable Entry entry = reader.next(); entry != null; entry = reader.next()) {
                 entry.header().ifPresent(headers::add);
             }

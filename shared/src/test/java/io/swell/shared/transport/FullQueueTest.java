@@ -45,7 +45,7 @@ class FullQueueTest {
                 for (int k = 0; k < 100; k++) {
                     farOther.tell("noise");
                 }
-                link.channel().answer(new RequestCompleted(i, payload), link.farHandle, () -> {});
+                link.channel().answer(new RequestCompleted(i, payload, false, false), link.farHandle, () -> {});
             }
 
             assertThat(link.arrived(3_000)).hasSize(3_000);
@@ -56,7 +56,9 @@ class FullQueueTest {
     void anAnswerThatIsDroppedRightAfterTheStartIsSentAgain() throws Exception {
         try (Link link = new Link(1)) {
             Dropped dropped = Dropped.apply(
-                    new RequestCompleted(7, link.payload(10)), "full queue", Adapter.toClassic(link.farHandle));
+                    new RequestCompleted(7, link.payload(10), false, false),
+                    "full queue",
+                    Adapter.toClassic(link.farHandle));
 
             link.channel();
             link.here.system().classicSystem().eventStream().publish(dropped);
@@ -75,7 +77,10 @@ class FullQueueTest {
 
             for (int i = 0; i < messages; i++) {
                 if (!link.channel()
-                        .answer(new RequestCompleted(i, payload), link.farHandle, sentLater::incrementAndGet)) {
+                        .answer(
+                                new RequestCompleted(i, payload, false, false),
+                                link.farHandle,
+                                sentLater::incrementAndGet)) {
                     waited.incrementAndGet();
                 }
             }

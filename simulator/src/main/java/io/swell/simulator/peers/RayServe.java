@@ -156,4 +156,33 @@ final class RayServe implements Scaler {
         int replicas = (int) Math.ceil(Math.rint(wanted * 1e9) / 1e9);
         return Math.ceil(wanted) < current && replicas == current ? replicas - 1 : replicas;
     }
+
+    /** Mean of a number of latest samples. */
+    private static final class SampleMean {
+
+        private final int[] samples;
+        private long sum;
+        private int size;
+        private int next;
+
+        SampleMean(int capacity) {
+            this.samples = new int[capacity];
+        }
+
+        void add(int sample) {
+            if (size == samples.length) {
+                sum -= samples[next];
+            } else {
+                size++;
+            }
+            samples[next] = sample;
+            sum += sample;
+            next = next + 1 == samples.length ? 0 : next + 1;
+        }
+
+        /** 0 without a sample. */
+        double mean() {
+            return size == 0 ? 0 : sum / (double) size;
+        }
+    }
 }

@@ -49,7 +49,7 @@ public final class BucketWindow {
         if (silent >= sums.length) {
             return 0;
         }
-        return Decimals.rounded(live(silent) / Math.min(last - first + 1, sums.length - silent));
+        return rounded(live(silent) / Math.min(last - first + 1, sums.length - silent));
     }
 
     /** Whether nothing was recorded for longer than the window. */
@@ -86,5 +86,10 @@ public final class BucketWindow {
 
     private int slot(long bucket) {
         return (int) Math.floorMod(bucket, (long) sums.length);
+    }
+
+    /** To six decimals, half away from zero: enough for a load, and without floating-point errors. */
+    private static double rounded(double value) {
+        return Math.copySign(Math.floor(Math.abs(value) * 1e6 + 0.5) / 1e6, value);
     }
 }

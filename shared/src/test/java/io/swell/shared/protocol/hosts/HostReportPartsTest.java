@@ -17,6 +17,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -113,7 +114,8 @@ final class HostReportPartsTest {
                 Map.of("cpu", 4.0),
                 false,
                 IntStream.range(0, replicas)
-                        .mapToObj(i -> new HostedReplica(id("here" + i), "v1", ReplicaPhase.CRASHED, DETAIL, REF))
+                        .mapToObj(i -> new HostedReplica(
+                                id("here" + i), "v1", ReplicaPhase.CRASHED, DETAIL, REF, OptionalInt.empty(), 0, ""))
                         .toList(),
                 IntStream.range(0, removed).mapToObj(i -> id("gone" + i)).toList(),
                 HOST);
