@@ -13,7 +13,7 @@ import akka.cluster.typed.Subscribe;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.ServiceKeys;
+import io.swell.shared.transport.ServiceKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

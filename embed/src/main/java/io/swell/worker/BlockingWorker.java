@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
-import io.swell.replica.running.Failures;
+import io.swell.shared.input.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -10,7 +10,7 @@ import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
-import io.swell.shared.protocol.Payload;
+import io.swell.shared.protocol.payload.Payload;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -4,7 +4,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.swell.replica.running.HandlerFactories;
+import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.RequestGauge;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.config.ResourceAmounts;

@@ -2,7 +2,7 @@ package io.swell.cli.command;
 
 import com.typesafe.config.ConfigException;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.replica.running.HandlerFactories;
+import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;

@@ -2,8 +2,8 @@ package io.swell.cli.command;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.WrittenDuration;
-import io.swell.shared.protocol.OrderLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

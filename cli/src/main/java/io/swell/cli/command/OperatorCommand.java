@@ -2,7 +2,7 @@ package io.swell.cli.command;
 
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
-import io.swell.shared.protocol.OrderLimits;
+import io.swell.shared.input.OrderLimits;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling;
 
 import io.swell.shared.config.BacklogConfig;
-import io.swell.shared.config.DurationText;
+import io.swell.shared.input.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.swell.controller.decision;
 
 import io.swell.shared.config.AutoscalingConfig;
-import io.swell.shared.protocol.OrderLimits;
+import io.swell.shared.input.OrderLimits;
 
 /**
  * The fewest and the most replicas a deployment may have. A number above {@link OrderLimits#MOST_REPLICAS} in the

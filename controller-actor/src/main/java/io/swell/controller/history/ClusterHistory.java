@@ -2,10 +2,10 @@ package io.swell.controller.history;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
 import io.swell.shared.protocol.HistoryCommand;
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.swell.controller.history;
 
 import akka.actor.typed.ActorRef;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DeploymentHistory;
 import io.swell.shared.protocol.HistoryCommand;
 import io.swell.shared.protocol.HistoryCommand.KeepCopy;
+import io.swell.shared.protocol.history.DeploymentHistory;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

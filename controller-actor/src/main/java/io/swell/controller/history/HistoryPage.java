@@ -1,7 +1,7 @@
 package io.swell.controller.history;
 
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.swell.controller.history;
 
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import java.util.Arrays;
 
 /** The latest steps of one length, in a ring buffer that is created with its first amount. */

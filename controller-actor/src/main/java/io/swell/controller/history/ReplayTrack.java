@@ -1,11 +1,11 @@
 package io.swell.controller.history;
 
-import static io.swell.shared.protocol.ReplayHistory.SERVICE_STEP_MILLIS;
+import static io.swell.shared.protocol.history.ReplayHistory.SERVICE_STEP_MILLIS;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.load.WaitHistogram;
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 

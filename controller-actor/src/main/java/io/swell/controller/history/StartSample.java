@@ -1,6 +1,6 @@
 package io.swell.controller.history;
 
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swell.controller.history;
 
 import io.swell.controller.history.DeploymentSample.Levels;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 
 /** Adds up amounts in steps of equal length. */
 interface StepSink {

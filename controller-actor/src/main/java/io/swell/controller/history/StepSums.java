@@ -1,8 +1,8 @@
 package io.swell.controller.history;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 
 /** Adds up steps that are as long or shorter. */
 final class StepSums implements StepSink {

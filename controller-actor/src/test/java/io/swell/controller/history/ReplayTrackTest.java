@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

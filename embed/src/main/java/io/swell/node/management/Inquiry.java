@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
-import io.swell.shared.config.DurationText;
+import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

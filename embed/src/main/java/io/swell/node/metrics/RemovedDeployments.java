@@ -7,7 +7,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.FindRemoved;
 import io.swell.shared.protocol.RemovedAnswer;
-import io.swell.shared.protocol.ServiceKeys;
+import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

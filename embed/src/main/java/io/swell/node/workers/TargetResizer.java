@@ -2,7 +2,7 @@ package io.swell.node.workers;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.swell.replica.running.Failures;
+import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.worker.ScaleTarget;

@@ -3,8 +3,8 @@ package io.swell.node.workers;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.swell.replica.running.Failures;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.input.Failures;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;

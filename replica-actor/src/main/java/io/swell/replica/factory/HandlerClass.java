@@ -1,8 +1,9 @@
-package io.swell.replica.running;
+package io.swell.replica.factory;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.shared.input.Failures;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;

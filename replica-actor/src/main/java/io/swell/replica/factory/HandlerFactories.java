@@ -1,4 +1,4 @@
-package io.swell.replica.running;
+package io.swell.replica.factory;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
@@ -75,7 +75,7 @@ public final class HandlerFactories {
     }
 
     /** The types that the handler declares, or else its factory, or else all its handles in this process. */
-    Optional<HandlerTypes> typesOf(DeploymentId deployment, String handlerClass, RequestHandler<?, ?> handler) {
+    public Optional<HandlerTypes> typesOf(DeploymentId deployment, String handlerClass, RequestHandler<?, ?> handler) {
         Set<HandlerTypes> ofHandles = typesOfHandles.getOrDefault(deployment, Set.of());
         return HandlerTypes.of(handler.getClass())
                 .or(() -> factoryClass(deployment, handlerClass).flatMap(HandlerTypes::ofFactory))
@@ -97,7 +97,7 @@ public final class HandlerFactories {
      * @param handlerClass configured class; blank for none
      * @throws HandlerUnusableException with a message for the author of the configuration
      */
-    RequestHandler<?, ?> create(String handlerClass, ReplicaContext context) throws HandlerUnusableException {
+    public RequestHandler<?, ?> create(String handlerClass, ReplicaContext context) throws HandlerUnusableException {
         DeploymentId deployment = context.replica().deployment();
         RequestHandlerFactory factory = registered.get(deployment);
         if (factory != null) {

@@ -1,4 +1,4 @@
-package io.swell.replica.running;
+package io.swell.replica.factory;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -8,7 +8,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 
 /** The types of a handler's requests and responses, by which calls in JSON are converted. */
-record HandlerTypes(Type request, Type response) {
+public record HandlerTypes(Type request, Type response) {
 
     /** @param handler a subtype of {@link RequestHandler}; empty for lambdas, wildcards and generic classes */
     static Optional<HandlerTypes> of(Type handler) {

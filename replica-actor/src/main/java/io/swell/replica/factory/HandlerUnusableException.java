@@ -1,15 +1,17 @@
-package io.swell.replica.running;
+package io.swell.replica.factory;
+
+import io.swell.shared.input.Failures;
 
 /** A deployment's handler cannot be created. The message is for the author of the configuration. */
-final class HandlerUnusableException extends Exception {
+public final class HandlerUnusableException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    HandlerUnusableException(String message) {
+    public HandlerUnusableException(String message) {
         super(message);
     }
 
-    HandlerUnusableException(String message, Throwable cause) {
+    public HandlerUnusableException(String message, Throwable cause) {
         super(message + ": " + Failures.rootCause(cause), cause);
     }
 }

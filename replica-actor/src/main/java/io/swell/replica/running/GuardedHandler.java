@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import java.util.Optional;
 import java.util.concurrent.Callable;

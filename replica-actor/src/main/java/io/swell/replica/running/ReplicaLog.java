@@ -1,7 +1,8 @@
 package io.swell.replica.running;
 
-import io.swell.shared.config.DurationText;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.DurationText;
+import io.swell.shared.input.Failures;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.Term;

@@ -12,6 +12,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.ReplicaContext;
+import io.swell.replica.factory.HandlerUnusableException;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import java.util.concurrent.Executor;

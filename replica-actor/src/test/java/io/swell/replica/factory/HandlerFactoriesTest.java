@@ -1,4 +1,4 @@
-package io.swell.replica.running;
+package io.swell.replica.factory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

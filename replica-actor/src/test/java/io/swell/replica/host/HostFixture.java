@@ -17,7 +17,7 @@ import io.swell.replica.PromisedHandler;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.TestSystems;
-import io.swell.replica.running.HandlerFactories;
+import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;

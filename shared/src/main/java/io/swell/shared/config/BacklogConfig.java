@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.input.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 

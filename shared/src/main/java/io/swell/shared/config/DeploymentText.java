@@ -24,6 +24,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.DurationText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;

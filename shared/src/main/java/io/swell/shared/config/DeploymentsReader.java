@@ -9,6 +9,7 @@ import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.NearestKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.input;
 
 import com.typesafe.config.ConfigValue;
 import io.swell.shared.config.hocon.ValueType;

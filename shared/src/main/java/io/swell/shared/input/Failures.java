@@ -1,6 +1,5 @@
-package io.swell.replica.running;
+package io.swell.shared.input;
 
-import io.swell.shared.input.ShortText;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -12,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
 
     /** Longer messages are shortened: a too large answer would be lost. */
-    static final int LONGEST_MESSAGE = 2_000;
+    public static final int LONGEST_MESSAGE = 2_000;
 
     private static final int DEEPEST_CAUSE = 20;
 
     private Failures() {}
 
     /** The exception without the wrappers of stages and reflection. */
-    static Throwable unwrap(Throwable failure) {
+    public static Throwable unwrap(Throwable failure) {
         Throwable current = failure;
         for (int depth = 0; depth < DEEPEST_CAUSE; depth++) {
             Throwable cause = isWrapper(current) ? causeOf(current) : null;
@@ -38,12 +37,12 @@ public final class Failures {
                 || failure instanceof ExceptionInInitializerError;
     }
 
-    static String type(Throwable failure) {
+    public static String type(Throwable failure) {
         String simple = failure.getClass().getSimpleName();
         return simple.isEmpty() ? failure.getClass().getName() : simple;
     }
 
-    static String message(Throwable failure) {
+    public static String message(Throwable failure) {
         String message;
         try {
             message = failure.getMessage();

@@ -1,4 +1,4 @@
-package io.swell.shared.config;
+package io.swell.shared.input;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class NearestKey {
     }
 
     /** Whether it is one of them, in some spelling or with one or two wrong letters. */
-    static boolean isNear(String key, Collection<String> known) {
+    public static boolean isNear(String key, Collection<String> known) {
         return same(key, known).isPresent() || near(key, known).isPresent();
     }
 

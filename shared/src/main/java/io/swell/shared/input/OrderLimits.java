@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.input;
 
 import java.time.Duration;
 
@@ -11,7 +11,7 @@ public final class OrderLimits {
 
     private OrderLimits() {}
 
-    static void check(int replicas) {
+    public static void check(int replicas) {
         if (replicas < 0 || replicas > MOST_REPLICAS) {
             throw new IllegalArgumentException("replicas must be from 0 to " + MOST_REPLICAS + ", was: " + replicas);
         }
@@ -22,7 +22,7 @@ public final class OrderLimits {
         return duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0;
     }
 
-    static void check(Duration duration) {
+    public static void check(Duration duration) {
         if (!permits(duration) && !duration.isZero()) {
             throw new IllegalArgumentException("duration must be from 1s to 366d, or 0, was: " + duration);
         }

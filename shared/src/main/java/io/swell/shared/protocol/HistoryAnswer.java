@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.List;
 
 /**

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.List;
 
 /** Everything a {@code HistoryActor} accepts. */

@@ -1,6 +1,8 @@
-package io.swell.shared.protocol;
+package io.swell.shared.transport;
 
 import akka.actor.typed.receptionist.ServiceKey;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.HostCommand;
 
 /** Names by which parts find each other across JVMs. */
 public final class ServiceKeys {

@@ -1,4 +1,4 @@
-package io.swell.replica.running;
+package io.swell.shared.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

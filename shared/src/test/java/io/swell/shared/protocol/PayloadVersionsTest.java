@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import io.swell.shared.protocol.Payload.Encoded;
+import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.List;
 import java.util.Map;

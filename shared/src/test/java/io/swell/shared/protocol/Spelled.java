@@ -12,6 +12,7 @@ import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
+import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;

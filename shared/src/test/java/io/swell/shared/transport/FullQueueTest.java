@@ -12,7 +12,7 @@ import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
-import io.swell.shared.protocol.Payload;
+import io.swell.shared.protocol.payload.Payload;
 import java.io.NotSerializableException;
 import java.util.HashSet;
 import java.util.Set;

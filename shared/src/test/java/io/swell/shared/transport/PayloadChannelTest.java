@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.serialization.SerializationExtension;
-import io.swell.shared.protocol.Payload;
+import io.swell.shared.protocol.payload.Payload;
 import org.junit.jupiter.api.Test;
 
 class PayloadChannelTest {

@@ -1,10 +1,10 @@
 package io.swell.simulator.replay;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
 import io.swell.shared.protocol.HistoryAnswer;
-import io.swell.shared.protocol.ReplayHistory;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.ReplayHistory;
 import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.trace.RealRun;
 import io.swell.simulator.trace.RecordedLoad;

@@ -4,7 +4,7 @@ import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.config.DurationText;
+import io.swell.shared.input.DurationText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

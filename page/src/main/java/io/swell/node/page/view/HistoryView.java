@@ -1,7 +1,7 @@
 package io.swell.node.page.view;
 
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.swell.node.page.view;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DeploymentHistory;
-import io.swell.shared.protocol.DeploymentHistory.Measure;
+import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;

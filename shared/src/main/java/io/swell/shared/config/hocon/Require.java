@@ -1,7 +1,7 @@
 package io.swell.shared.config.hocon;
 
-import io.swell.shared.config.DurationText;
 import io.swell.shared.config.hocon.Require.BrokenRule;
+import io.swell.shared.input.DurationText;
 import io.swell.shared.input.WrittenDuration;
 import java.io.Serial;
 import java.nio.file.Path;

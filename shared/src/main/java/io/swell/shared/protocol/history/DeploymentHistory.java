@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.history;
 
 import io.swell.shared.id.DeploymentId;
 import java.util.List;

@@ -1,9 +1,8 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.payload;
 
 import akka.serialization.Serialization;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.swell.shared.protocol.payload.PayloadFormat;
 import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class Payload {
     }
 
     @JsonValue
-    Encoded toWire() {
+    public Encoded toWire() {
         if (encoded == null) {
             throw new IllegalStateException("a payload must be encoded before it leaves its JVM");
         }

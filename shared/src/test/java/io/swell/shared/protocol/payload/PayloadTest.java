@@ -1,4 +1,4 @@
-package io.swell.shared.protocol;
+package io.swell.shared.protocol.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,8 +18,8 @@ import akka.stream.javadsl.StreamRefs;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.swell.shared.protocol.Payload.Encoded;
-import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.payload.Payload.Encoded;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,7 +160,7 @@ class PayloadTest {
                     akka.actor.provider = cluster
                     akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                     akka.cluster.jmx.enabled = off
-                    akka.actor.serialization-bindings."io.swell.shared.protocol.PayloadTest$Bound" = jackson-cbor
+                    akka.actor.serialization-bindings."io.swell.shared.protocol.payload.PayloadTest$Bound" = jackson-cbor
                     """)
             .withFallback(ConfigFactory.load());
 
