@@ -209,6 +209,11 @@ public record AutoscalingConfig(
     /** Reads the content of {@code autoscaling}. */
     static Optional<AutoscalingConfig> read(ConfigSection section) {
         Optional<ServiceLevelConfig> slo = ServiceLevelConfig.read(section.section("slo"));
+        PanicWindowConfig panic =
+                section.part(PanicWindowConfig.read(section.section("panic-window")), PanicWindowConfig.DEFAULT);
+        TargetTrackingConfig tracking = section.part(
+                TargetTrackingConfig.read(section.section("target-tracking")), TargetTrackingConfig.DEFAULT);
+        OverlayConfig overlays = section.part(OverlayConfig.read(section), OverlayConfig.NONE);
         Optional<BacklogConfig> backlog = BacklogConfig.read(section.section("backlog"));
         return section.build(() -> new AutoscalingConfig(
                 section.wholeNumber("min-replicas"),
@@ -224,10 +229,9 @@ public record AutoscalingConfig(
                 section.read("aggregation-function", AggregationFunction.TYPE),
                 section.optional("policy", ValueType.TEXT).orElseGet(() -> usual(slo, backlog)),
                 section.part(slo, ServiceLevelConfig.STAND_IN),
-                section.part(PanicWindowConfig.read(section.section("panic-window")), PanicWindowConfig.DEFAULT),
-                section.part(
-                        TargetTrackingConfig.read(section.section("target-tracking")), TargetTrackingConfig.DEFAULT),
-                section.part(OverlayConfig.read(section), OverlayConfig.NONE),
+                panic,
+                tracking,
+                overlays,
                 section.read("downscale-to-recent-peak", ValueType.TRUTH),
                 section.part(backlog, BacklogConfig.DEFAULT)));
     }

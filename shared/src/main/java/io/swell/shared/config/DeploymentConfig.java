@@ -94,17 +94,22 @@ public record DeploymentConfig(
      */
     static Optional<DeploymentConfig> read(DeploymentId id, ConfigSection section) {
         section.require(section.wholeNumber("replicas") >= 1, "replicas", "must be at least 1");
+        ResourceAmounts resources =
+                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE);
+        AutoscalingConfig autoscaling =
+                section.part(AutoscalingConfig.read(section.section("autoscaling")), AutoscalingConfig.STAND_IN);
+        RoutingConfig routing = section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT);
         return section.build(() -> new DeploymentConfig(
                 id,
                 section.text("handler"),
                 section.section("handler-config").freeForm().render(ConfigRenderOptions.concise()),
                 section.wholeNumber("max-ongoing-requests"),
                 section.wholeNumber("max-queued-requests"),
-                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE),
+                resources,
                 section.duration("graceful-shutdown-timeout"),
                 section.optionalDuration("abandoned-request-timeout"),
-                section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT),
-                section.part(AutoscalingConfig.read(section.section("autoscaling")), AutoscalingConfig.STAND_IN),
+                routing,
+                autoscaling,
                 section.read("hosted", ValueType.TRUTH)));
     }
 }
