@@ -18,6 +18,9 @@ public record RecordedSpan(double from, double to, long arrivals, double ends, d
     /** In seconds. In longer spans, jumps would turn a wave into stairs. */
     private static final double LONGEST_WITH_JUMP = 3;
 
+    /** Neighbours on each side whose mean shows a jump between low rates, at which a single count is mostly chance. */
+    private static final int WIDE = 4;
+
     /** Counts that differ by fewer standard deviations may have the same rate. */
     private static final double SIGNIFICANT = 3;
 
@@ -35,22 +38,36 @@ public record RecordedSpan(double from, double to, long arrivals, double ends, d
     public static List<RecordedSpan> withJumps(List<RecordedSpan> spans) {
         List<RecordedSpan> split = new ArrayList<>(spans.size());
         for (int i = 0; i < spans.size(); i++) {
-            RecordedSpan span = spans.get(i);
-            double before =
-                    i > 0 && spans.get(i - 1).to == span.from ? spans.get(i - 1).rate() : 0;
-            double after = i + 1 < spans.size() && spans.get(i + 1).from == span.to
-                    ? spans.get(i + 1).rate()
-                    : 0;
-            split.addAll(span.split(before * span.length(), after * span.length()));
+            List<RecordedSpan> parts = split(spans, i, 1);
+            split.addAll(parts.size() > 1 ? parts : split(spans, i, WIDE));
         }
         return split;
     }
 
+    private static List<RecordedSpan> split(List<RecordedSpan> spans, int index, int width) {
+        RecordedSpan span = spans.get(index);
+        double before = span.meanCount(spans.subList(Math.max(0, index - width), index), width);
+        double after = span.meanCount(spans.subList(index + 1, Math.min(spans.size(), index + 1 + width)), width);
+        boolean isJump = Math.abs(before - after) > SIGNIFICANT * Math.sqrt((before + after) / width);
+        return isJump ? span.split(before, after) : List.of(span);
+    }
+
+    /** Requests per length of this span, within so many such lengths on the side of these neighbours. */
+    private double meanCount(List<RecordedSpan> neighbours, int width) {
+        double reach = (width - 0.5) * length();
+        return neighbours.stream()
+                        .filter(other -> Math.max(other.from - to, from - other.to) < reach)
+                        .mapToDouble(RecordedSpan::rate)
+                        .sum()
+                * length()
+                / width;
+    }
+
     private List<RecordedSpan> split(double before, double after) {
         double share = (arrivals - after) / (before - after);
-        boolean isJump = Math.abs(before - after) > SIGNIFICANT * Math.sqrt(before + after);
+
         double at = from + share * length();
-        if (!(isJump && length() <= LONGEST_WITH_JUMP && at > from && at < to)) {
+        if (!(length() <= LONGEST_WITH_JUMP && at > from && at < to)) {
             return List.of(this);
         }
         long first = Math.round(share * before);

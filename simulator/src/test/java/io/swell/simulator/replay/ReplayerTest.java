@@ -198,6 +198,17 @@ class ReplayerTest {
     }
 
     @Test
+    void aLowRateAfterSilenceBeginsWithinItsFirstSecond() {
+        int[] counts = {2, 5, 7, 6, 6};
+        List<RecordedSpan> spans = IntStream.range(0, counts.length)
+                .mapToObj(i -> new RecordedSpan(i, i + 1, counts[i], 0, 0))
+                .toList();
+
+        assertThat(RecordedSpan.withJumps(spans))
+                .startsWith(new RecordedSpan(0, 2 / 3.0, 0, 0, 0), new RecordedSpan(2 / 3.0, 1, 2, 0, 0), spans.get(1));
+    }
+
+    @Test
     void changesUnsetKeysAndReplaceLists() {
         String policies = "target-tracking.scale-up.policies";
         String steps = "[{\"period\":\"15s\",\"replicas\":2}]";
