@@ -142,6 +142,11 @@ final class BlockingWorker<J> implements QueueWorker<J> {
     }
 
     @Override
+    public void finish() {
+        queue.finish();
+    }
+
+    @Override
     public CompletionStage<Void> release(J job) {
         return run(() -> {
             synchronized (leases) {

@@ -16,6 +16,9 @@ public interface JobQueue<J> extends AutoCloseable {
     /** Takes up to so many jobs, which other consumers then do not get. */
     List<J> take(int most) throws Exception;
 
+    /** No more jobs will be taken; running ones go on. Must not block. */
+    default void finish() {}
+
     /** Extends the leases of running jobs. Called every two seconds while there are any. */
     default void renew(List<J> running) throws Exception {}
 

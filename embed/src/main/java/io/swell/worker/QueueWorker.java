@@ -52,6 +52,9 @@ public interface QueueWorker<J> {
      */
     CompletionStage<Void> work(J job, RequestContext context) throws Exception;
 
+    /** Called once when the replica drains: no poll follows, and running jobs go on. */
+    default void finish() throws Exception {}
+
     /** Returns an abandoned job to the queue. By default that is left to the queue's own timeout. */
     default CompletionStage<Void> release(J job) throws Exception {
         return completedFuture(null);

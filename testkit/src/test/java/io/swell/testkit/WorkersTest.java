@@ -65,6 +65,7 @@ class WorkersTest {
         final List<String> events = new CopyOnWriteArrayList<>();
         final CountDownLatch gate = new CountDownLatch(1);
         final AtomicInteger renewals = new AtomicInteger();
+        final AtomicInteger finishes = new AtomicInteger();
         volatile boolean isAway;
 
         QueueWorker<Integer> worker() {
@@ -100,6 +101,11 @@ class WorkersTest {
             List<Integer> taken = new ArrayList<>();
             waiting.drainTo(taken, most);
             return taken;
+        }
+
+        @Override
+        public void finish() {
+            finishes.incrementAndGet();
         }
 
         @Override
@@ -152,6 +158,7 @@ class WorkersTest {
         awaitStatus("busy", status -> status.running() == 0 && status.draining() == 1);
         int renewals = BUSY.renewals.get();
         eventually().until(() -> BUSY.renewals.get() >= renewals + 2); // far beyond graceful-shutdown-timeout
+        assertThat(BUSY.finishes).hasPositiveValue();
         BUSY.gate.countDown();
 
         awaitStatus("busy", status -> status.draining() == 0 && status.ongoing() == 0);

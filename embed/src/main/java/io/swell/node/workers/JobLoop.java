@@ -80,6 +80,7 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
     private boolean isPolling;
     private boolean pollsFail;
     private boolean isFinishing;
+    private boolean hasToldWorker;
     private boolean isStopped;
 
     static <J> Behavior<Command> create(QueueWorker<J> worker, Slots slots, Progress progress) {
@@ -130,6 +131,10 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
         if (isPolling) {
             return this;
         }
+        if (isFinishing && !hasToldWorker) {
+            hasToldWorker = true;
+            logFailure(call(this::finishWorker), "finish", slots.replica());
+        }
         if (isFinishing && running.isEmpty()) {
             progress.finished().complete(null);
         } else if (!isFinishing && running.size() < slots.count()) {
@@ -143,6 +148,11 @@ final class JobLoop<J> extends AbstractBehavior<JobLoop.Command> {
                                     new Continuation(() -> polled(failure == null ? jobs : List.of(), failure)));
         }
         return this;
+    }
+
+    private CompletionStage<Void> finishWorker() throws Exception {
+        worker.finish();
+        return CompletableFuture.completedFuture(null);
     }
 
     private void polled(List<J> jobs, @Nullable Throwable failure) {

@@ -32,6 +32,7 @@ final class FetchedRecords<K, V> {
     private final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
 
     private boolean isClosed;
+    private boolean takesNoMore;
 
     synchronized void add(ConsumerRecord<K, V> record) {
         partitions
@@ -101,8 +102,13 @@ final class FetchedRecords<K, V> {
         notifyAll();
     }
 
-    synchronized boolean isClosed() {
-        return isClosed;
+    synchronized void takeNoMore() {
+        takesNoMore = true;
+    }
+
+    /** Whether the consumer is no longer needed. */
+    synchronized boolean isOver() {
+        return isClosed || (takesNoMore && partitions.values().stream().noneMatch(partition -> partition.isRunning));
     }
 
     private static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
     private final FetchedRecords<K, V> records;
     private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
+    private boolean isClosing;
 
     private GroupMember(KafkaConsumer<K, V> consumer, FetchedRecords<K, V> records) {
         this.consumer = consumer;
@@ -49,11 +51,13 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
     private void run() {
         boolean hasWarned = false;
         try (consumer) {
-            while (!records.isClosed()) {
+            while (!records.isOver()) {
                 try {
                     fetch();
                     commit(consumer.assignment());
                     hasWarned = false;
+                } catch (WakeupException e) {
+                    break; // from onPartitionsRevoked
                 } catch (RuntimeException e) {
                     if (!hasWarned) {
                         LOG.warn("Cannot fetch records or commit offsets; trying again.", LoggedFailure.of(e));
@@ -62,6 +66,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
                     LockSupport.parkNanos(AFTER_FAILURE.toNanos());
                 }
             }
+            isClosing = true;
         } finally {
             left.complete(null);
         }
@@ -109,9 +114,14 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
             Thread.currentThread().interrupt();
         } catch (KafkaException e) {
             LOG.warn("Cannot commit offsets before a rebalance; some records will run again.", LoggedFailure.of(e));
-        } finally {
-            onPartitionsLost(partitions);
         }
+        if (!isClosing && records.isOver()) {
+            // Ends the poll before it joins again: leaving after that would be a second rebalance. The records are
+            // kept, since closing
+            // may commit once more.
+            throw new WakeupException();
+        }
+        onPartitionsLost(partitions);
     }
 
     @Override

@@ -61,6 +61,12 @@ public final class KafkaQueue<K, V> implements JobQueue<ConsumerRecord<K, V>> {
         return records.take(most, System.nanoTime());
     }
 
+    /** Leaves the group as soon as the running records are done. */
+    @Override
+    public void finish() {
+        records.takeNoMore();
+    }
+
     @Override
     public void done(ConsumerRecord<K, V> job) {
         records.done(job);

@@ -8,9 +8,12 @@ import io.swell.worker.Backlog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -39,8 +42,7 @@ class KafkaQueueTest {
                 finish(leaving, next(leaving));
                 leaving.release(next(leaving));
             }
-            finish(queue, next(queue));
-
+            leaveDuringARebalance(broker, queue);
             broker.kill();
             assertThatThrownBy(queue::backlog).isInstanceOf(ExecutionException.class);
             broker.restart();
@@ -53,6 +55,27 @@ class KafkaQueueTest {
                         .extracting(Backlog::waiting, Backlog::usefulReplicas)
                         .containsExactly(0L, 0);
             });
+        }
+    }
+
+    /** The rebalance waits for the job of a consumer that drains. That consumer then leaves without being closed. */
+    private void leaveDuringARebalance(KafkaBroker broker, KafkaQueue<String, String> joining) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
+                KafkaQueue<String, String> draining = queue(broker)) {
+            Callable<Integer> members = () -> admin.describeConsumerGroups(List.of("workers"))
+                    .describedGroups()
+                    .get("workers")
+                    .get()
+                    .members()
+                    .size();
+            ConsumerRecord<String, String> last = next(draining);
+            draining.finish();
+            assertThat(joining.take(1)).isEmpty();
+            eventually().until(members, count -> count == 2);
+
+            finish(draining, last);
+            finish(joining, next(joining));
+            eventually().until(members, count -> count == 1);
         }
     }
 
