@@ -8,6 +8,7 @@ import io.swell.node.demo.WorkRequest;
 import io.swell.simulator.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -57,7 +58,7 @@ final class OpenLoopLoad {
     }
 
     OutcomeCounts counts() {
-        return counts.get();
+        return Objects.requireNonNull(counts.get());
     }
 
     boolean isSent() {
