@@ -5,9 +5,9 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.swell.replica.host.ReplicaListener;
+import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.Map;
@@ -145,6 +145,8 @@ public final class LeavingTime {
     }
 
     private static Duration duration(Config config, String path) {
-        return config.hasPath(path) ? DurationText.read(config.getValue(path)).orElse(Duration.ZERO) : Duration.ZERO;
+        return config.hasPath(path)
+                ? ValueType.DURATION.read(config.getValue(path)).orElse(Duration.ZERO)
+                : Duration.ZERO;
     }
 }

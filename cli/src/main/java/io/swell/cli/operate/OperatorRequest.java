@@ -46,7 +46,7 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
 
     public static OperatorRequest scale(
             DeploymentId deployment, int replicas, Optional<String> time, Optional<String> reason) {
-        return order(deployment, "scale", body(time, reason).put("replicas", replicas), target -> {
+        return order(deployment, "scale", with(object().put("replicas", replicas), time, reason), target -> {
             String cut =
                     target == replicas ? "," : " instead of " + replicas + ", for its budget has no room for more;";
             return "is " + target + cut + " by hand" + until(time);
@@ -54,14 +54,18 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
     }
 
     public static OperatorRequest pause(DeploymentId deployment, Optional<String> time, Optional<String> reason) {
-        return order(deployment, "pause", body(time, reason), target -> "stays " + target + ", paused" + until(time));
+        return order(
+                deployment,
+                "pause",
+                with(object(), time, reason),
+                target -> "stays " + target + ", paused" + until(time));
     }
 
     public static OperatorRequest resume(DeploymentId deployment, Optional<String> reason) {
         return order(
                 deployment,
                 "resume",
-                body(Optional.empty(), reason),
+                with(object(), Optional.empty(), reason),
                 target -> "is " + target + ", and its policy decides again");
     }
 
@@ -81,9 +85,12 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
                         + text.apply(NodeAnswers.read(json, OrderView.class).target())));
     }
 
-    /** Only fields that are set, since older nodes know fewer. */
-    private static ObjectNode body(Optional<String> time, Optional<String> reason) {
-        ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    private static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    /** Adds only fields that are set, since older nodes know fewer. */
+    private static ObjectNode with(ObjectNode fields, Optional<String> time, Optional<String> reason) {
         time.ifPresent(it -> fields.put("for", it));
         reason.ifPresent(it -> fields.put("reason", it));
         return fields;

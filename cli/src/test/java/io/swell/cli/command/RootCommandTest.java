@@ -259,9 +259,10 @@ class RootCommandTest {
         Path record = folder.resolve("load.rec");
         String flags = "--host h --port 0 --role a --role b --seed-node h:25520 --record " + record;
 
-        CommandLine node =
-                new CommandLine(new RootCommand(streams())).getSubcommands().get("node");
-        node.parseArgs(flags.split(" "));
+        CommandLine node = new CommandLine(new RootCommand(streams()))
+                .parseArgs(("node " + flags).split(" "))
+                .asCommandLineList()
+                .get(1);
         Config config = node.<NodeCommand>getCommand().configuration();
 
         assertThat(config.getString("akka.remote.artery.canonical.hostname")).isEqualTo("h");

@@ -172,7 +172,7 @@ class OperatorTextTest {
     void ordersAreSentAsJson() {
         assertThat(OperatorRequest.scale(ECHO, 4, Optional.of("1.5 h"), Optional.empty())
                         .order())
-                .contains("{\"for\":\"1.5 h\",\"replicas\":4}");
+                .contains("{\"replicas\":4,\"for\":\"1.5 h\"}");
         assertThat(OperatorRequest.scale(ECHO, 4, Optional.empty(), Optional.empty())
                         .order())
                 .contains("{\"replicas\":4}");

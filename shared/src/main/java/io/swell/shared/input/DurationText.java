@@ -1,11 +1,8 @@
 package io.swell.shared.input;
 
-import com.typesafe.config.ConfigValue;
-import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** Durations as users write them. */
 public final class DurationText {
@@ -22,11 +19,6 @@ public final class DurationText {
     }
 
     private DurationText() {}
-
-    /** Reads a value as all settings of Swell are read, which accept more than HOCON does; empty if it is no duration. */
-    public static Optional<Duration> read(ConfigValue value) {
-        return ValueType.DURATION.read(value);
-    }
 
     /** A whole number of the largest unit that needs no fraction, as in {@code 30m}; 0 goes without a unit. */
     public static String of(Duration duration) {
