@@ -143,7 +143,8 @@ final class RecordingFiles {
         RecordedLoad counts = new RecordedLoad(deployment, earliestMillis, spans, shape(all));
         long untilMillis = Math.max(endMillis, all.get(all.size() - 1).toMillis());
         Optional<RealRun> ran = ran(all, untilMillis);
-        double horizon = ran.isPresent() ? seconds(untilMillis) : 0;
+        // Format 1 does not say when it ended.
+        double horizon = ran.isPresent() || endMillis != Long.MIN_VALUE ? seconds(untilMillis) : 0;
         return new LoadedTrace(
                 counts.trace(law, limit, random).lasting(horizon),
                 "recorded counts, spread evenly",

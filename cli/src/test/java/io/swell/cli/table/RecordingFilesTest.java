@@ -131,6 +131,14 @@ class RecordingFilesTest {
         assertThat(count(trace, 6, 7)).isEqualTo(4);
     }
 
+    /** Processes with workers have no routes, and so record no replicas. */
+    @Test
+    void idleTimeUntilTheEndMarkIsPlayedAlsoWithoutRecordedReplicas() throws IOException {
+        Trace trace = play("", record("a.rec", START, second(0, ECHO, 10, 1), second(59, OTHER, 1, 1)));
+
+        assertThat(trace.horizon()).isEqualTo(60);
+    }
+
     @Test
     void rejectedRequestsCountAsLoad() throws IOException {
         LoadSample sample = new LoadSample(0, 1_000, List.of(new LoadRow(ECHO, 10, 2, 1, 7, 600_000, 0)));
