@@ -32,12 +32,15 @@ interface StepSink {
      * @param ongoing requests waiting or running on average, which is known
      */
     default void hold(long fromMillis, long toMillis, double ongoing, Levels before, Levels after) {
+        // A queue that formed just before the end would otherwise count for more than all requests.
+        double working = (before.ongoing() - before.queued() + after.ongoing() - after.queued()) / 2.0;
+        double queued = Math.min((before.queued() + after.queued()) / 2.0, Math.max(0, ongoing - working));
         for (long at = fromMillis; at < toMillis; ) {
             long end = Math.min(toMillis, stepEnd(at));
             double seconds = (end - at) / 1e3;
             add(Measure.WATCHED, at, seconds);
             add(Measure.ONGOING, at, seconds * ongoing);
-            add(Measure.QUEUED, at, seconds * (before.queued() + after.queued()) / 2);
+            add(Measure.QUEUED, at, seconds * queued);
             add(Measure.TARGET, at, seconds * (before.target() + after.target()) / 2);
             add(Measure.RUNNING, at, seconds * (before.running() + after.running()) / 2);
             add(Measure.STARTING, at, seconds * (before.starting() + after.starting()) / 2);

@@ -97,6 +97,20 @@ class ClusterHistoryTest {
     }
 
     @Test
+    void aQueueThatHasJustFormedDoesNotHideTheRunningRequests() {
+        sample(START, START + 2_000, echo(1, 2, 1));
+        sample(
+                START + 2_000,
+                START + 4_000,
+                new DeploymentSample(ECHO, new Requests(80, 0, 0, 0), 10, new Levels(56, 50, 1, 1, 0, 0)));
+
+        DeploymentHistory step = history.steps(ECHO, 2_000, START + 2_000, 1);
+
+        assertThat(step.amount(0, Measure.ONGOING)).isEqualTo(2 * 10);
+        assertThat(step.amount(0, Measure.QUEUED)).isEqualTo(2 * 6);
+    }
+
+    @Test
     void carriesUnchangedValuesForward() {
         sample(START, START + 2_000, echo(1, 3, 2));
         sample(START + 2_000, START + 600_000);
