@@ -160,7 +160,8 @@ final class HistoryWriter {
             long requests = each.load.arrivals() - each.arrivals;
             if (requests > 0) {
                 each.arrivals += requests;
-                arrivals.add(new ClusterSample.Arrivals(each.deployment, fromMillis, periods.endMillis(), requests));
+                arrivals.add(new ClusterSample.Arrivals(
+                        each.deployment, fromMillis, periods.endMillis(), requests, each.load.handles()));
             }
         }
     }

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param maxReplicas most replicas a target may ask for
  * @param warmReplicas replicas that run at the start
  * @param measuredStarts replace {@code coldStart} if there are any
+ * @param handles over which the requests are spread evenly; with more of them, a burst is reported later
  */
 public record Conditions(
         int slots,
@@ -20,7 +21,8 @@ public record Conditions(
         int minReplicas,
         int maxReplicas,
         int warmReplicas,
-        MeasuredStarts measuredStarts) {
+        MeasuredStarts measuredStarts,
+        int handles) {
 
     private static final double WARM_FROM = 60;
     private static final double WARM_TO = 300;
@@ -34,9 +36,9 @@ public record Conditions(
         require(warmReplicas >= 0, "warm replicas must be at least 0", warmReplicas);
     }
 
-    /** Every start takes the same time. */
+    /** Every start takes the same time, and there is one handle. */
     public Conditions(int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
-        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, MeasuredStarts.NONE);
+        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, MeasuredStarts.NONE, 1);
     }
 
     private static void require(boolean holds, String rule, Object value) {
@@ -68,11 +70,11 @@ public record Conditions(
     }
 
     public Conditions withWarmReplicas(int replicas) {
-        return new Conditions(slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts);
+        return new Conditions(slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles);
     }
 
     public Conditions withBounds(int fewest, int most) {
-        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts);
+        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -56,6 +56,7 @@ public record Replay(
                 List.of(new PastLoad.Period(0, end, end)),
                 Optional.of(coldStart),
                 MeasuredStarts.NONE,
+                1,
                 first.ran());
         return new Replayer(load, present, process, false);
     }

@@ -49,8 +49,8 @@ public final class ClusterHistory {
                     .add(changed, sample.fromMillis(), sample.toMillis());
         }
         for (ClusterSample.Arrivals each : sample.arrivals()) {
-            find(each.deployment())
-                    .ifPresent(track -> track.replay().arrived(each.fromMillis(), each.toMillis(), each.requests()));
+            find(each.deployment()).ifPresent(track -> track.replay()
+                    .arrived(each.fromMillis(), each.toMillis(), each.requests(), each.handles()));
         }
         sample.coldStarts().forEach((deployment, times) -> find(deployment)
                 .ifPresent(track -> track.started(sample.toMillis(), times)));

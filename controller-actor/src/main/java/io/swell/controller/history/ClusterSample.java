@@ -22,6 +22,6 @@ public record ClusterSample(
         List<Arrivals> arrivals,
         Map<DeploymentId, List<Duration>> coldStarts) {
 
-    /** Requests that arrived in one of the {@link ArrivalPeriods}. */
-    public record Arrivals(DeploymentId deployment, long fromMillis, long toMillis, long requests) {}
+    /** Requests that arrived in one of the {@link ArrivalPeriods}, and the handles of all processes at its end. */
+    public record Arrivals(DeploymentId deployment, long fromMillis, long toMillis, long requests, int handles) {}
 }

@@ -28,6 +28,7 @@ final class ReplayTrack {
     private final float[] serviceSeconds = new float[STEPS];
     private final StartSample starts;
     private float[] weights = {};
+    private int handles;
 
     /** The newest step that was written, counted from 1970. */
     private long newest = -1;
@@ -36,8 +37,9 @@ final class ReplayTrack {
         this.starts = starts;
     }
 
-    void arrived(long fromMillis, long toMillis, long requests) {
+    void arrived(long fromMillis, long toMillis, long requests, int presentHandles) {
         arrivals.add(fromMillis, toMillis, requests);
+        handles = presentHandles;
     }
 
     /** Adds requests that ended between two instants, spread evenly. */
@@ -75,6 +77,7 @@ final class ReplayTrack {
         }
         weights = copy.serviceWeights().clone();
         starts.take(copy.starts());
+        handles = copy.handles();
     }
 
     /** The values between two multiples of {@link ReplayHistory#SERVICE_STEP_MILLIS}. */
@@ -89,7 +92,8 @@ final class ReplayTrack {
                 part(ends, fromMillis, toMillis),
                 part(serviceSeconds, fromMillis, toMillis),
                 weights.clone(),
-                starts.since(fromMillis / 1_000));
+                starts.since(fromMillis / 1_000),
+                handles);
     }
 
     private float[] part(float[] ring, long fromMillis, long toMillis) {

@@ -29,12 +29,12 @@ class ReplayTrackTest {
 
     @Test
     void keepsEachSecondForAnHourInLessThanSixKilobytes() {
-        track.arrived(START + 1_000, START + 2_000, 97);
-        track.arrived(START + 2_500, START + 4_000, 9);
-        track.arrived(START + HOUR - 1_000, START + HOUR, 1);
+        track.arrived(START + 1_000, START + 2_000, 97, 1);
+        track.arrived(START + 2_500, START + 4_000, 9, 1);
+        track.arrived(START + HOUR - 1_000, START + HOUR, 1, 1);
         assertThat(hourFrom(START).arrivals()).startsWith(0, 97, 3, 6, 0).endsWith(0, 1);
 
-        track.arrived(START + HOUR + 4_000, START + HOUR + 5_000, 2);
+        track.arrived(START + HOUR + 4_000, START + HOUR + 5_000, 2, 1);
         assertThat(hourFrom(START + HOUR).arrivals()).startsWith(0, 0, 0, 0, 2, 0);
         assertThat(ReplayTrack.MOST_BYTES).isLessThan(6_000);
     }
@@ -42,7 +42,7 @@ class ReplayTrackTest {
     @ParameterizedTest
     @ValueSource(ints = {129, 133, 1_000, 77_777, 600_000})
     void roundingOfLargeCountsEvensOut(int rate) {
-        track.arrived(START, START + HOUR, 3_600L * rate);
+        track.arrived(START, START + HOUR, 3_600L * rate, 1);
 
         int[] counts = hourFrom(START).arrivals();
         assertThat(Arrays.stream(counts).average().orElseThrow()).isCloseTo(rate, withinPercentage(0.01));
@@ -64,7 +64,7 @@ class ReplayTrackTest {
 
     @Test
     void aCopyThatIsTakenTwiceHasTheSameValues() {
-        track.arrived(START, START + 2_000, 900);
+        track.arrived(START, START + 2_000, 900, 1);
         track.served(START + 15_000, START + 35_000, new ServiceTimes(ECHO, 2, new int[] {0, 8}));
         starts.add(START / 1_000, 3_000);
         ReplayTrack copy = new ReplayTrack(new StartSample());

@@ -11,8 +11,8 @@ import java.util.Map;
 /** The meters of one deployment's handles in this process, and the counts of handles that have ended. */
 public final class DeploymentMeters {
 
-    /** Growth to a smaller load than this is never urgent. */
-    private static final int SMALLEST_EDGE = 16;
+    /** Growth of one handle to a smaller load than this is never urgent. */
+    public static final int SMALLEST_EDGE = 16;
 
     static final int UNNUMBERED = -1;
 

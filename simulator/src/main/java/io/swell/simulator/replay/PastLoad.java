@@ -16,6 +16,7 @@ import java.util.function.IntFunction;
  * @param periods in which replicas count, in order
  * @param coldStart of a replica; empty if none was seen starting
  * @param starts replace {@code coldStart} if there are any
+ * @param handles that the requests came through; 1 if that is not known
  * @param ran empty for load that Swell did not record
  */
 public record PastLoad(
@@ -24,6 +25,7 @@ public record PastLoad(
         List<Period> periods,
         Optional<Duration> coldStart,
         MeasuredStarts starts,
+        int handles,
         Optional<RealRun> ran) {
 
     /**

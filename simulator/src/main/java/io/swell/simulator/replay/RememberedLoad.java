@@ -61,7 +61,7 @@ public final class RememberedLoad {
         float[] none = {};
         this.fine = history.replays().stream()
                 .findFirst()
-                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, List.of()));
+                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, List.of(), 0));
     }
 
     /** Start of the load, in milliseconds since 1970. */
@@ -90,6 +90,7 @@ public final class RememberedLoad {
                         .map(start -> new MeasuredStarts.Measured(
                                 seconds(start.second() * 1_000 - start.millis()), start.millis() / 1e3))
                         .toList()),
+                Math.max(1, fine.handles()),
                 Optional.of(ran()));
     }
 

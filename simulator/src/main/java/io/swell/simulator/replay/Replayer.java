@@ -108,7 +108,8 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
                 autoscaling.minReplicas(),
                 autoscaling.maxReplicas(),
                 warm,
-                load.starts());
+                load.starts(),
+                load.handles());
         // This policy's result depends on where its sync periods begin. Idle time in front moves them, and removes no
         // replica at the minimum.
         boolean isPeriodic = autoscaling.policy().equals("target-tracking") && warm <= autoscaling.minReplicas();

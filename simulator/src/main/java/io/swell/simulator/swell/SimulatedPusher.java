@@ -10,6 +10,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.report.DeploymentMeters;
 import io.swell.shared.report.ProcessReports;
 import java.time.Duration;
 
@@ -23,6 +24,9 @@ final class SimulatedPusher {
 
     private final DeploymentId deployment;
     private final LoadMeter meter;
+    /** Each handle notices only its own load, so several of them notice a burst later than one would. */
+    private final long smallestEdge;
+
     private final ProcessReports reports;
     private final long intervalMicros;
     private final long phaseMicros;
@@ -31,11 +35,14 @@ final class SimulatedPusher {
     /**
      * Starts at time 0 with a new handle, so that the first report is due.
      *
+     * @param handles for which the meter stands
      * @param phase of the controller's rounds, as a share of the interval
      */
-    SimulatedPusher(DeploymentId deployment, LoadMeter meter, MetricsPusherSettings settings, double phase) {
+    SimulatedPusher(
+            DeploymentId deployment, LoadMeter meter, int handles, MetricsPusherSettings settings, double phase) {
         this.deployment = deployment;
         this.meter = meter;
+        this.smallestEdge = (long) handles * DeploymentMeters.SMALLEST_EDGE;
         this.intervalMicros = settings.interval().toNanos() / 1_000;
         this.phaseMicros = (long) (phase * intervalMicros);
         this.reports = new ProcessReports(PROCESS, settings, phaseMicros * 1_000);
@@ -50,7 +57,7 @@ final class SimulatedPusher {
 
     /** A request waits. As in a handle, this makes a report urgent if no replica runs or the load has grown much. */
     void mustWait(double now, int running) {
-        if (running == 0 || meter.isPastEdge()) {
+        if (running == 0 || (meter.isPastEdge() && meter.ongoing() > smallestEdge)) {
             long nowNanos = nanos(now);
             if (reports.noteUrgency(deployment, nowNanos)) {
                 schedule(nowNanos);

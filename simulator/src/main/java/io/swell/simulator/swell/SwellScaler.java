@@ -31,7 +31,7 @@ final class SwellScaler implements Scaler {
     private double newsAt = NO_NEWS;
 
     /** @param startMillis time of day at second 0, in milliseconds since 1970 */
-    SwellScaler(SwellPolicy policy, long startMillis, SimulatedPool pool, Witness witness) {
+    SwellScaler(SwellPolicy policy, long startMillis, int handles, SimulatedPool pool, Witness witness) {
         this.id = policy.deployment().id();
         this.pool = pool;
         this.witness = witness;
@@ -41,7 +41,7 @@ final class SwellScaler implements Scaler {
                 .map(Duration::toNanos)
                 .map(nanos -> nanos / 1e9)
                 .orElse(Double.POSITIVE_INFINITY);
-        this.pusher = new SimulatedPusher(id, meter, policy.pusher(), policy.phase());
+        this.pusher = new SimulatedPusher(id, meter, handles, policy.pusher(), policy.phase());
         this.ticks = new TickSchedule(policy.controller().controlLoopInterval(), 0);
         this.nextTickMicros = ticks.set(0);
         this.autoscaler = new Autoscaler(policy.controller(), () -> 0);

@@ -74,6 +74,7 @@ class ReplayerTest {
                 seconds,
                 Optional.of(COLD_START),
                 MeasuredStarts.NONE,
+                1,
                 Optional.of(new RealRun(1, 0, 0, 0)));
         return new Replayer(exact, config, SETTINGS, true)
                 .play(List.of(config), Duration.ofMillis(500), 0, 5)
@@ -82,6 +83,10 @@ class ReplayerTest {
 
     /** The history after this many seconds, with this share of late requests. */
     private static HistoryAnswer history(int seconds, double late) {
+        return history(seconds, late, 1);
+    }
+
+    private static HistoryAnswer history(int seconds, double late, int handles) {
         ClusterHistory history = new ClusterHistory();
         List<Double> replicas = truth(PRESENT).replicas();
         ServiceTally served = new ServiceTally();
@@ -103,7 +108,7 @@ class ReplayerTest {
                     from,
                     from + 1_000,
                     List.of(sample),
-                    List.of(new ClusterSample.Arrivals(ECHO, from, from + 1_000, next - first)),
+                    List.of(new ClusterSample.Arrivals(ECHO, from, from + 1_000, next - first, handles)),
                     Map.of(ECHO, List.of(second < SECONDS + 120 ? COLD_START : Duration.ofMinutes(1)))));
             history.add(new HistoryCommand.Served(1_000, served.take()));
         }
@@ -150,6 +155,17 @@ class ReplayerTest {
         assertThat(later.lateRange()).isEqualTo(atOnce.lateRange());
         assertThat(later.late()).isEqualTo(atOnce.late());
         assertThat(later.replicaSeconds() - atOnce.replicaSeconds()).isCloseTo(600, withinPercentage(5));
+    }
+
+    @Test
+    void aBurstThroughManyHandlesIsNoticedLater() {
+        DeploymentConfig atOnce = changed(Map.of("upscale-delay", "0", "look-back-period", "2s"));
+        Estimate one =
+                replayer(history(SECONDS, 0, 1), true).compare(atOnce, "").changed();
+        Estimate many =
+                replayer(history(SECONDS, 0, 20), true).compare(atOnce, "").changed();
+
+        assertThat(many.waitP99()).isGreaterThan(one.waitP99());
     }
 
     @Test

@@ -23,7 +23,7 @@ class SimulatedPusherTest {
             SwellSettings.fromConfig(ConfigFactory.defaultReference()).metricsPusher();
 
     private final LoadMeter meter = new LoadMeter(0);
-    private final SimulatedPusher pusher = new SimulatedPusher(DEPLOYMENT, meter, SETTINGS, 0.5);
+    private final SimulatedPusher pusher = new SimulatedPusher(DEPLOYMENT, meter, 1, SETTINGS, 0.5);
     private final ClusterLoad load = new ClusterLoad((ordinal, atMicros) -> {});
 
     @BeforeEach

@@ -12,6 +12,7 @@ import java.util.List;
  * @param serviceSeconds sum of their service times, in the same steps
  * @param serviceWeights histogram of service times, with the buckets of {@link io.swell.shared.load.WaitHistogram}
  * @param starts of replicas, oldest first; a sample if there were many
+ * @param handles of all processes when the last request arrived; 0 if an older node does not send it
  */
 public record ReplayHistory(
         DeploymentId deployment,
@@ -20,7 +21,8 @@ public record ReplayHistory(
         float[] ends,
         float[] serviceSeconds,
         float[] serviceWeights,
-        List<Start> starts) {
+        List<Start> starts,
+        int handles) {
 
     public static final int SERVICE_STEP_MILLIS = 20_000;
 
