@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { playedAt, targets, thinned, waitsAt, withoutZeros } from "../../main/resources/io/swell/node/page/history.js";
+import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "../../main/resources/io/swell/node/page/history.js";
 
 const COLUMNS = ["arrivals", "late", "failures", "rejections", "queued", "working", "target", "running", "starting", "draining"];
 
@@ -39,4 +39,10 @@ test("a replay has replicas from its first step to 20 s after its last", () => {
   const played = { at: [100, 110, 120], changed: { replicas: [1, 2, 3] } };
   assert.deepEqual([99, 100, 119, 120, 139, 140].map((time) => playedAt(played, time)), [null, 1, 2, 3, 3, null]);
   assert.equal(playedAt(null, 100), null);
+});
+
+test("requests beyond the slots of running and draining replicas count as waiting", () => {
+  const burst = { ...history([0, 2, 4], 6, [1, 1, null]), working: [9, 27, null] };
+  assert.deepEqual(withinSlots(burst, 6), { ...burst, working: [9, 12, null], queued: [1, 16, null] });
+  assert.deepEqual(withinSlots(burst, 0), burst);
 });

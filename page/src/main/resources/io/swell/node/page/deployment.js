@@ -3,7 +3,7 @@
 import { ChartStack } from "./charts.js";
 import { fill, h, say } from "./dom.js";
 import { count, duration, moment, number, plural, unbroken } from "./format.js";
-import { playedAt, targets, thinned, waitsAt, withoutZeros } from "./history.js";
+import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "./history.js";
 import { orders } from "./orders.js";
 import { requests } from "./requests.js";
 import { whatIf } from "./what-if.js";
@@ -164,7 +164,7 @@ export function deployment(name) {
     const { settings, status } = latest;
     const since = latest.history.at[Math.max(0, latest.history.running.findIndex((value) => value !== null))];
     const length = Math.min(span, latest.history.until - since);
-    const history = thinned(latest.history, length);
+    const history = withinSlots(thinned(latest.history, length), settings?.slots ?? 0);
     const first = Math.max(0, history.running.findIndex((value) => value !== null));
     const at = [...history.at, history.until];
     /** @param {Column} column */

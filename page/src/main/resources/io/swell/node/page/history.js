@@ -47,6 +47,25 @@ export function thinned(history, span) {
 }
 
 /**
+ * Counts requests beyond the slots of the replicas as waiting. The history misses a queue that formed and ended within a step.
+ *
+ * @param {History} history
+ * @param {number} slots of each replica; 0 if they are not known
+ * @returns {History}
+ */
+export function withinSlots(history, slots) {
+  const beyond = history.working.map((working, i) => {
+    const room = slots * ((history.running[i] ?? 0) + (history.draining[i] ?? 0));
+    return slots > 0 ? Math.max(0, (working ?? 0) - room) : 0;
+  });
+  return {
+    ...history,
+    working: history.working.map((value, i) => (value === null ? null : value - beyond[i])),
+    queued: history.queued.map((value, i) => (value === null ? null : value + beyond[i])),
+  };
+}
+
+/**
  * The target in each step. The history has its mean, which is no whole number where the target changed; there, the last
  * decision counts.
  *
