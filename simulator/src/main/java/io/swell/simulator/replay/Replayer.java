@@ -27,6 +27,11 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
     /** A further draw lies within the range of 15 in seven of eight cases. */
     private static final int MOST_DRAWS = 15;
 
+    /** In a small load a few requests decide, and draws are cheap. A further draw lies within the range of 63 in 97 % of the cases. */
+    private static final int DRAWS_OF_SMALL_LOAD = 63;
+
+    private static final long SMALL_LOAD = 20_000;
+
     private static final int FEWEST_DRAWS = 3;
 
     /** Requests of all draws together; limits the time that large loads take, whose draws differ less. */
@@ -46,7 +51,11 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
                 .sloWait()
                 .or(proposed.autoscaling()::sloWait)
                 .orElse(USUAL_WAIT);
-        List<Estimate> played = play(List.of(present, proposed), lateAfter, 0, draws());
+        List<Estimate> played = play(
+                List.of(present, proposed),
+                lateAfter,
+                0,
+                load.requests() <= SMALL_LOAD ? DRAWS_OF_SMALL_LOAD : draws());
         return comparison(played.get(0), played.get(1), lateAfter, configuration);
     }
 
