@@ -24,8 +24,15 @@ final class Footprint implements Bench {
     /** The bench waits longer than this before it measures, so that all look-back windows are full. */
     private static final int LOOK_BACK_SECONDS = 40;
 
-    /** Live bytes of a heap, in total and by class. */
-    private record Heap(double bytes, JsonNode histogram) {}
+    /** The history takes a sample of the last changes within this time. */
+private static final Duration HISTORY_SETTLES = Duration.ofSeconds(4);
+
+/**
+     * Live bytes of a heap, in total and by class.
+     *
+     * @param historyBytes of the last hour of all deployments; not part of the others
+     */
+private record Heap(double bytes, JsonNode histogram, double historyBytes) {}
 
     @Override
     public String question() {
@@ -37,7 +44,8 @@ final class Footprint implements Bench {
         double perHandle;
         double perPair;
         double perDeployment;
-        BenchReport report = new BenchReport("footprint");
+double perHistory;
+BenchReport report = new BenchReport("footprint");
         String fewDeployments = configuration(FEW_DEPLOYMENTS);
         try (Rig rig = new Rig(configuration(DEPLOYMENTS), 1_024, 2_048, fewDeployments)) {
             rig.site.admitHosts(10_000, FEW, false);
@@ -54,10 +62,11 @@ final class Footprint implements Bench {
             double deployments = DEPLOYMENTS - FEW_DEPLOYMENTS;
             perPair = (many.bytes - few.bytes) / pairs;
             perDeployment = (few.bytes - small.bytes) / deployments - FEW * perPair;
-            explain(report, small, few, many, pairs, deployments);
+            perHistory = few.historyBytes / DEPLOYMENTS;
+explain(report, small, few, many, pairs, deployments);
             perHandle = perHandle(rig, report, call.quick());
         }
-        return report(report, perHandle, perPair, perDeployment);
+        return report(report, perHandle, perPair, perDeployment, perHistory);
     }
 
     private static String configuration(int deployments) {
@@ -69,13 +78,18 @@ final class Footprint implements Bench {
     private static void begin(Site site, int from, int to, int deployments) {
         site.admit(from, to - from);
         site.create(from, to - from, deployments, deployments);
-        site.drive("swell", 0.5, INTERVAL_MICROS);
+        site.drive("swell", 1, INTERVAL_MICROS);
     }
 
     private static Heap heapOf(Site site) {
         site.pause();
         site.requireEqualTotals();
-        return heap(site.controller);
+        Rig.sleep(HISTORY_SETTLES);
+Heap whole = heap(site.controller);
+site.controller.ask("forgetHistory");
+Rig.sleep(Duration.ofSeconds(1));
+Heap rest = heap(site.controller);
+return new Heap(rest.bytes, rest.histogram, whole.bytes - rest.bytes);
     }
 
     /**
@@ -89,7 +103,7 @@ final class Footprint implements Bench {
         for (JsonNode ofClass : histogram) {
             bytes += ofClass.asDouble();
         }
-        return new Heap(bytes, histogram);
+        return new Heap(bytes, histogram, 0);
     }
 
     private static boolean isExplaining() {
@@ -138,7 +152,7 @@ final class Footprint implements Bench {
         }
     }
 
-    private static BenchReport report(BenchReport report, double perHandle, double perPair, double perDeployment) {
+    private static BenchReport report(BenchReport report, double perHandle, double perPair, double perDeployment, double perHistory) {
         report.line("Live objects after full collections, as differences, to leave out what every node has anyway.");
         report.line("Deployment: a controller with 2,000 minus one with 200, without the entries for 10 processes;");
         report.line("each has one replica and full-size look-back windows. Entry for a deployment and process: 50");
@@ -149,14 +163,16 @@ final class Footprint implements Bench {
         report.table(new TextTable("of", ">bytes")
                 .row("a handle", Math.round(perHandle))
                 .row("a controller's entry for a deployment and process", Math.round(perPair))
-                .row("a deployment in the controller", Math.round(perDeployment)));
+                .row("a deployment in the controller", Math.round(perDeployment)).row("the last hour of a deployment with requests", Math.round(perHistory)));
         report.must(Must.atMost("an idle handle", "B", 2_048, perHandle));
         report.must(Must.atMost("a controller's entry for a deployment and process", "B", 64, perPair));
         report.must(Must.atMost("a deployment in the controller", "B", 4_096, perDeployment));
+report.must(Must.atMost("its last hour", "B", 21 * 1_024, perHistory));
         Map<String, Object> figures = report.variant("live-heap");
         figures.put("bytesPerHandle", perHandle);
         figures.put("bytesPerProcessDeployment", perPair);
         figures.put("bytesPerDeployment", perDeployment);
+figures.put("bytesPerHistory", perHistory);
         return report;
     }
 }

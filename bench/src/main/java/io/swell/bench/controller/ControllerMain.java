@@ -3,6 +3,7 @@ package io.swell.bench.controller;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Leave;
@@ -12,6 +13,7 @@ import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.bench.naive.NaiveSink;
 import io.swell.controller.EmulatedMembers;
+import io.swell.controller.history.HistoryActor;
 import io.swell.node.NodeMain;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -60,7 +63,8 @@ public final class ControllerMain {
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Path.of(arguments[2]));
         new ChildCommands()
                 .on("admit", main::admit)
-                .on("gone", arguments1 -> main.each(arguments1, main::gone))
+                .on("forgetHistory", ignored -> main.forgetHistory())
+.on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
                 .on("status", ignored -> main.status())
                 .on("taken", main::taken)
@@ -174,4 +178,10 @@ public final class ControllerMain {
                 "ageMillisP50", taken.ageNanos().getValueAtPercentile(50) / 1e6,
                 "ageMillisP99", taken.ageNanos().getValueAtPercentile(99) / 1e6);
     }
+
+/** Empties the history beside the controller, as if all deployments were removed. New changes fill it again. */
+private Map<String, ?> forgetHistory() {
+system.eventStream().tell(new EventStream.Publish<>(new HistoryActor.DeploymentsChanged(Set.of())));
+return Map.of();
+}
 }
