@@ -38,6 +38,7 @@ public final class Autoscaler {
     private final PolicyStates policyStates = new PolicyStates();
     private long wallOffsetMillis = UNKNOWN;
     private long distrustedBeforeMicros = Long.MIN_VALUE;
+    private Coverage lastCoverage = Coverage.complete(0);
     private @Nullable Reporters lastReporters;
 
     /** A target that changed. */
@@ -211,13 +212,15 @@ public final class Autoscaler {
                         && scaled.state.knewBacklogForLookBack(nowMicros),
                 nowMicros - oldestReportMicros,
                 oldestReportMicros < distrustedBeforeMicros);
+        // Remembered decisions keep it, and most deployments of a turn have the same.
+        lastCoverage = coverage.equals(lastCoverage) ? lastCoverage : coverage;
         return new Observation(
                 nowMicros,
                 scaled.load.queued(),
                 scaled.load.ongoing(),
                 scaled.load.integralMicros(nowMicros),
                 scaled.running,
-                coverage,
+                lastCoverage,
                 scaled.load,
                 scaled.metrics);
     }

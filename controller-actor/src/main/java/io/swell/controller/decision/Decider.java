@@ -47,7 +47,7 @@ final class Decider {
     private double desired;
     private int wanted;
     private String failure = "";
-    private Delay delay = new Delay(0, 0);
+    private Delay delay = Delay.NONE;
 
     Decider(DecisionRules rules, PolicyInUse policy, Observation seen, Reading load, Memory memory) {
         this.rules = rules;

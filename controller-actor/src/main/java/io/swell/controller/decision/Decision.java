@@ -75,7 +75,9 @@ public record Decision(
      * How long another number has been wanted, and how long it must be; both 0 without a delay. For a fallback: how long
      * there has been no data.
      */
-    public record Delay(long lastedMicros, long ofMicros) {}
+    public record Delay(long lastedMicros, long ofMicros) {
+        static final Delay NONE = new Delay(0, 0);
+    }
 
     /**
      * A decision that another one overrides.
