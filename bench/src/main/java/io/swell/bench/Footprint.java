@@ -25,14 +25,14 @@ final class Footprint implements Bench {
     private static final int LOOK_BACK_SECONDS = 40;
 
     /** The history takes a sample of the last changes within this time. */
-private static final Duration HISTORY_SETTLES = Duration.ofSeconds(4);
+    private static final Duration HISTORY_SETTLES = Duration.ofSeconds(4);
 
-/**
+    /**
      * Live bytes of a heap, in total and by class.
      *
      * @param historyBytes of the last hour of all deployments; not part of the others
      */
-private record Heap(double bytes, JsonNode histogram, double historyBytes) {}
+    private record Heap(double bytes, JsonNode histogram, double historyBytes) {}
 
     @Override
     public String question() {
@@ -44,8 +44,8 @@ private record Heap(double bytes, JsonNode histogram, double historyBytes) {}
         double perHandle;
         double perPair;
         double perDeployment;
-double perHistory;
-BenchReport report = new BenchReport("footprint");
+        double perHistory;
+        BenchReport report = new BenchReport("footprint");
         String fewDeployments = configuration(FEW_DEPLOYMENTS);
         try (Rig rig = new Rig(configuration(DEPLOYMENTS), 1_024, 2_048, fewDeployments)) {
             rig.site.admitHosts(10_000, FEW, false);
@@ -63,7 +63,7 @@ BenchReport report = new BenchReport("footprint");
             perPair = (many.bytes - few.bytes) / pairs;
             perDeployment = (few.bytes - small.bytes) / deployments - FEW * perPair;
             perHistory = few.historyBytes / DEPLOYMENTS;
-explain(report, small, few, many, pairs, deployments);
+            explain(report, small, few, many, pairs, deployments);
             perHandle = perHandle(rig, report, call.quick());
         }
         return report(report, perHandle, perPair, perDeployment, perHistory);
@@ -85,11 +85,11 @@ explain(report, small, few, many, pairs, deployments);
         site.pause();
         site.requireEqualTotals();
         Rig.sleep(HISTORY_SETTLES);
-Heap whole = heap(site.controller);
-site.controller.ask("forgetHistory");
-Rig.sleep(Duration.ofSeconds(1));
-Heap rest = heap(site.controller);
-return new Heap(rest.bytes, rest.histogram, whole.bytes - rest.bytes);
+        Heap whole = heap(site.controller);
+        site.controller.ask("forgetHistory");
+        Rig.sleep(Duration.ofSeconds(1));
+        Heap rest = heap(site.controller);
+        return new Heap(rest.bytes, rest.histogram, whole.bytes - rest.bytes);
     }
 
     /**
@@ -152,7 +152,8 @@ return new Heap(rest.bytes, rest.histogram, whole.bytes - rest.bytes);
         }
     }
 
-    private static BenchReport report(BenchReport report, double perHandle, double perPair, double perDeployment, double perHistory) {
+    private static BenchReport report(
+            BenchReport report, double perHandle, double perPair, double perDeployment, double perHistory) {
         report.line("Live objects after full collections, as differences, to leave out what every node has anyway.");
         report.line("Deployment: a controller with 2,000 minus one with 200, without the entries for 10 processes;");
         report.line("each has one replica and full-size look-back windows. Entry for a deployment and process: 50");
@@ -163,16 +164,17 @@ return new Heap(rest.bytes, rest.histogram, whole.bytes - rest.bytes);
         report.table(new TextTable("of", ">bytes")
                 .row("a handle", Math.round(perHandle))
                 .row("a controller's entry for a deployment and process", Math.round(perPair))
-                .row("a deployment in the controller", Math.round(perDeployment)).row("the last hour of a deployment with requests", Math.round(perHistory)));
+                .row("a deployment in the controller", Math.round(perDeployment))
+                .row("the last hour of a deployment with requests", Math.round(perHistory)));
         report.must(Must.atMost("an idle handle", "B", 2_048, perHandle));
         report.must(Must.atMost("a controller's entry for a deployment and process", "B", 64, perPair));
         report.must(Must.atMost("a deployment in the controller", "B", 4_096, perDeployment));
-report.must(Must.atMost("its last hour", "B", 21 * 1_024, perHistory));
+        report.must(Must.atMost("its last hour", "B", 21 * 1_024, perHistory));
         Map<String, Object> figures = report.variant("live-heap");
         figures.put("bytesPerHandle", perHandle);
         figures.put("bytesPerProcessDeployment", perPair);
         figures.put("bytesPerDeployment", perDeployment);
-figures.put("bytesPerHistory", perHistory);
+        figures.put("bytesPerHistory", perHistory);
         return report;
     }
 }

@@ -64,7 +64,7 @@ public final class ControllerMain {
         new ChildCommands()
                 .on("admit", main::admit)
                 .on("forgetHistory", ignored -> main.forgetHistory())
-.on("gone", arguments1 -> main.each(arguments1, main::gone))
+                .on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
                 .on("status", ignored -> main.status())
                 .on("taken", main::taken)
@@ -179,9 +179,9 @@ public final class ControllerMain {
                 "ageMillisP99", taken.ageNanos().getValueAtPercentile(99) / 1e6);
     }
 
-/** Empties the history beside the controller, as if all deployments were removed. New changes fill it again. */
-private Map<String, ?> forgetHistory() {
-system.eventStream().tell(new EventStream.Publish<>(new HistoryActor.DeploymentsChanged(Set.of())));
-return Map.of();
-}
+    /** Empties the history beside the controller, as if all deployments were removed. New changes fill it again. */
+    private Map<String, ?> forgetHistory() {
+        system.eventStream().tell(new EventStream.Publish<>(new HistoryActor.DeploymentsChanged(Set.of())));
+        return Map.of();
+    }
 }

@@ -63,9 +63,11 @@ class KafkaQueueTest {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
                 KafkaQueue<String, String> draining = queue(broker)) {
             Callable<Integer> members = () -> admin.describeConsumerGroups(List.of("workers"))
-                    .describedGroups()
-                    .get("workers")
+                    .all()
                     .get()
+                    .values()
+                    .iterator()
+                    .next()
                     .members()
                     .size();
             ConsumerRecord<String, String> last = next(draining);
