@@ -154,27 +154,14 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onRoutingUpdate(RoutingUpdate update) {
         if (held.refuses(update)) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "Ignored routes of a controller that was replaced. term={} version={} heldTerm={}",
-                            update.term(),
-                            update.version(),
-                            held.term());
+            DirectoryLog.refused(update, held);
             return this;
         }
         held = held.inTermOf(update);
         if (held.isContinuedBy(update)) {
             follow(update);
         } else {
-            getContext()
-                    .getLog()
-                    .info(
-                            "Ignored routes, since an earlier update is missing; the controller will send it again."
-                                    + " term={} version={} heldVersion={}",
-                            update.term(),
-                            update.version(),
-                            held.version());
+            DirectoryLog.gap(update, held);
         }
         listener.noteRouting(held.term(), held.version());
         return this;
@@ -186,35 +173,15 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         try {
             routes = reader.read(update);
         } catch (IllegalArgumentException e) {
-            getContext()
-                    .getLog()
-                    .error(
-                            "Ignored routes that cannot be decoded. term={} version={} why={}",
-                            update.term(),
-                            update.version(),
-                            e.toString());
+            DirectoryLog.unreadable(update, e);
             return;
         }
         if (knowsTheBaseOf(update, routes)) {
             apply(update, routes);
             held = held.with(update);
-            getContext()
-                    .getLog()
-                    .debug(
-                            "Applied routes. term={} version={} complete={} deployments={}",
-                            update.term(),
-                            update.version(),
-                            update.complete(),
-                            update.pieces().size());
+            DirectoryLog.applied(update);
         } else {
-            getContext()
-                    .getLog()
-                    .info(
-                            "Ignored routes, since an earlier update is missing; the controller will send it again."
-                                    + " term={} version={} heldVersion={}",
-                            update.term(),
-                            update.version(),
-                            held.version());
+            DirectoryLog.gap(update, held);
         }
     }
 
@@ -277,9 +244,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     }
 
     private Behavior<DirectoryCommand> onReachabilityChanged(ReachabilityChanged changed) {
-        getContext()
-                .getLog()
-                .info("Node reachability changed. address={} state={}", changed.address(), changed.state());
+        DirectoryLog.reachability(changed);
         if (changed.state() == NodeState.UNREACHABLE) {
             unreachable.add(changed.address());
         } else {
@@ -294,7 +259,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onReplicaTerminated(ReplicaTerminated terminated) {
         ReplicaId replica = terminated.replica();
-        getContext().getLog().info("Replica ended. replica={}", replica);
+        DirectoryLog.replicaEnded(replica);
         find(replica.deployment()).ifPresent(table -> {
             table.end(replica);
             table.publish();
