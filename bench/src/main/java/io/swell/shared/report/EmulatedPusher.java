@@ -23,7 +23,7 @@ public final class EmulatedPusher {
 
     public EmulatedPusher(ProcessId process, MetricsPusherSettings settings, long nowNanos) {
         this.settings = settings;
-        this.session = new ReportSession(process, settings.maxPartBytes());
+        this.session = new ReportSession(process, settings.maxPartBytes(), settings.urgentGrowthFactor());
         this.schedule = new PushSchedule(settings, nowNanos);
     }
 
@@ -59,15 +59,10 @@ public final class EmulatedPusher {
         schedule.grant(interval);
     }
 
-    /**
-     * Makes the next report as a {@code MetricsPusherActor} does: reads all meters, and sets the load at which each
-     * would make a report urgent.
-     */
+    /** Makes the next report as a {@code MetricsPusherActor} does. */
     public List<MetricsReport> collect(boolean urgent, long nowNanos) {
         List<MetricsReport> parts = session.collect(load, routing, urgent || schedule.isUrgent(), nowNanos);
-        for (DeploymentMeters meters : load.deployments()) {
-            meters.watchGrowth(settings.urgentGrowthFactor());
-        }
+
         schedule.sent(nowNanos);
         return parts;
     }

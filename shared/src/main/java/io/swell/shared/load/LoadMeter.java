@@ -175,6 +175,11 @@ public final class LoadMeter {
         }
     }
 
+    /** Changes with each write. If it is read before the counts, a later write is never missed. For the reader. */
+    public int version() {
+        return (int) VERSION.getAcquire(this);
+    }
+
     /** Requests waiting or running, for the reader. */
     public int ongoing() {
         while (true) {

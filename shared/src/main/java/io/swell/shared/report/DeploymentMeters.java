@@ -5,7 +5,7 @@ import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.LoadSum;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The meters of one deployment's handles in this process, and the counts of handles that have ended. */
@@ -16,11 +16,15 @@ public final class DeploymentMeters {
 
     static final int UNNUMBERED = -1;
 
+    private static final long OTHER_HANDLES = Long.MIN_VALUE;
+
     private final DeploymentId id;
-    private final Map<HandleId, LoadMeter> meters = new HashMap<>();
+    private final Map<HandleId, LoadMeter> meters = new LinkedHashMap<>();
     private LoadSnapshot retired = LoadSnapshot.ZERO;
     private int number = UNNUMBERED;
     private boolean isSampled = true;
+    /** Sum of the meters' versions at the last {@link #takeChanged}. */
+    private long versions = OTHER_HANDLES;
 
     DeploymentMeters(DeploymentId id) {
         this.id = id;
@@ -60,6 +64,7 @@ public final class DeploymentMeters {
     }
 
     boolean add(HandleId handle, LoadMeter meter) {
+        versions = OTHER_HANDLES;
         return meters.putIfAbsent(handle, meter) == null;
     }
 
@@ -68,8 +73,19 @@ public final class DeploymentMeters {
         if (meter == null) {
             return false;
         }
+        versions = OTHER_HANDLES;
         retired = retired.plus(meter.read(nowNanos).withoutCounts());
         return true;
+    }
+
+    /** Whether a handle has counted something, begun or ended since the last call. Cheaper than a read. */
+    boolean takeChanged() {
+        long before = versions;
+        versions = 0;
+        for (LoadMeter meter : meters.values()) {
+            versions += meter.version();
+        }
+        return versions != before;
     }
 
     /** The sum of all counts, including those of handles that have ended. */

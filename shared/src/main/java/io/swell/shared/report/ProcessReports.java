@@ -33,7 +33,7 @@ public final class ProcessReports {
      */
     public ProcessReports(ProcessId process, MetricsPusherSettings settings, long firstNanos) {
         this.settings = settings;
-        this.session = new ReportSession(process, settings.maxPartBytes());
+        this.session = new ReportSession(process, settings.maxPartBytes(), settings.urgentGrowthFactor());
         this.schedule = new PushSchedule(settings, firstNanos);
     }
 
@@ -90,9 +90,7 @@ public final class ProcessReports {
     public List<MetricsReport> collect(long nowNanos) {
         session.giveUp();
         List<MetricsReport> parts = session.collect(meters, routing, schedule.isUrgent(), nowNanos);
-        for (DeploymentMeters each : meters.deployments()) {
-            each.watchGrowth(settings.urgentGrowthFactor());
-        }
+
         schedule.sent(nowNanos);
         return parts;
     }

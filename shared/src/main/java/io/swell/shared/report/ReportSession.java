@@ -30,6 +30,7 @@ final class ReportSession {
 
     private final ProcessId process;
     private final ReportParts parts;
+    private final double urgentGrowthFactor;
     private final List<ReportedRow> rows = new ArrayList<>();
     private final LoadSum current = new LoadSum();
 
@@ -43,7 +44,8 @@ final class ReportSession {
     /** Deployments without handles that did not change in the last report. */
     private int idle;
 
-    ReportSession(ProcessId process, int maxPartBytes) {
+    ReportSession(ProcessId process, int maxPartBytes, double urgentGrowthFactor) {
+        this.urgentGrowthFactor = urgentGrowthFactor;
         this.process = process;
         this.parts = new ReportParts(maxPartBytes);
     }
@@ -61,9 +63,8 @@ final class ReportSession {
         List<ReportedRow> changed = new ArrayList<>();
         for (DeploymentMeters meters : load.deployments()) {
             ReportedRow row = rowOf(meters);
-            meters.read(current, nowNanos);
-            if (row.mustBeSent(current, meters.handles(), nowMicros, acknowledged)) {
-                row.sent(current.snapshot(), meters.handles(), nowMicros, sequence);
+            boolean mayHaveChanged = meters.takeChanged() || !row.isAtRest(acknowledged);
+            if (mayHaveChanged && update(row, meters, nowNanos)) {
                 changed.add(row);
             } else if (meters.handles() == 0) {
                 idle++;
@@ -75,6 +76,18 @@ final class ReportSession {
                 new ReportParts.Header(process, sequence, acknowledged, nowMicros, routing, urgent),
                 changed,
                 acknowledgedNames);
+    }
+
+    /** Reads the meters, sets the load at which they make a report urgent, and returns whether the row must be sent. */
+    private boolean update(ReportedRow row, DeploymentMeters meters, long nowNanos) {
+        long nowMicros = Math.floorDiv(nowNanos, 1_000L);
+        meters.read(current, nowNanos);
+        meters.watchGrowth(urgentGrowthFactor);
+        if (!row.mustBeSent(current, meters.handles(), nowMicros, acknowledged)) {
+            return false;
+        }
+        row.sent(current.snapshot(), meters.handles(), nowMicros, sequence);
+        return true;
     }
 
     /**

@@ -10,6 +10,7 @@ final class ReportedRow {
     private final DeploymentId id;
     private int number;
     private LoadSnapshot load = LoadSnapshot.ZERO;
+    private int lastSentOngoing;
     private int handles = -1;
     private long sentMicros;
     private long sentSequence;
@@ -40,7 +41,7 @@ final class ReportedRow {
     }
 
     int lastSentOngoing() {
-        return load.ongoing();
+        return lastSentOngoing;
     }
 
     /**
@@ -48,15 +49,21 @@ final class ReportedRow {
      * sent with the base or before are extrapolated.
      */
     boolean mustBeSent(LoadSum current, int currentHandles, long nowMicros, long base) {
-        return base == 0
-                || sentSequence == 0
-                || sentSequence > base
-                || handles != currentHandles
-                || !current.continues(load, nowMicros - sentMicros);
+        return !isPartOf(base) || handles != currentHandles || !current.continues(load, nowMicros - sentMicros);
+    }
+
+    /** Whether a controller that has {@code base} stays up to date for as long as nothing is counted. */
+    boolean isAtRest(long base) {
+        return isPartOf(base) && lastSentOngoing == 0;
+    }
+
+    private boolean isPartOf(long base) {
+        return sentSequence != 0 && sentSequence <= base;
     }
 
     void sent(LoadSnapshot current, int currentHandles, long nowMicros, long sequence) {
         load = current;
+        lastSentOngoing = current.ongoing();
         handles = currentHandles;
         sentMicros = nowMicros;
         sentSequence = sequence;

@@ -24,7 +24,7 @@ class ReportSessionTest {
     private static final HandleId THIRD = new HandleId(new DeploymentId("third"), 3);
     private static final Term TERM = new Term(2, 0);
 
-    private final ReportSession session = new ReportSession(PROCESS, 65_536);
+    private final ReportSession session = new ReportSession(PROCESS, 65_536, 2);
     private final ProcessMeters load = new ProcessMeters();
     private final LoadMeter first = new LoadMeter(0);
     private final LoadMeter second = new LoadMeter(0);
@@ -74,6 +74,43 @@ class ReportSessionTest {
         first.failedInQueue(nanos(1));
 
         assertThat(collect(2).load().unpacked().column(FAILURES)).containsExactly(1);
+    }
+
+    @Test
+    void aHandleThatReplacesAnotherWithAsManyWritesIsAChange() {
+        first.rejected(0);
+        acknowledged(collect(0));
+        acknowledged(collect(1));
+        LoadMeter next = new LoadMeter(nanos(2));
+        next.queued(nanos(2));
+        load.remove(FIRST, nanos(2));
+        load.register(new HandleId(FIRST.deployment(), 4), next);
+
+        assertThat(collect(3).load().unpacked().column(QUEUED)).containsExactly(1);
+    }
+
+    @Test
+    void anIdleDeploymentIsSentAgainAfterALostReport() {
+        acknowledged(collect(0));
+        first.queued(nanos(1));
+        first.failedInQueue(nanos(1));
+        collect(2);
+        session.giveUp();
+
+        assertThat(collect(3).load().unpacked().column(FAILURES)).containsExactly(1);
+    }
+
+    @Test
+    void theLoadThatMakesAReportUrgentFallsWhenADeploymentBecomesIdle() {
+        first.backlog(0, 100, 100);
+        acknowledged(collect(0));
+        first.backlog(nanos(1), 0, 0);
+        acknowledged(collect(2));
+        acknowledged(collect(3));
+
+        first.backlog(nanos(4), 17, 17);
+
+        assertThat(first.isPastEdge()).isTrue();
     }
 
     @Test
@@ -192,7 +229,7 @@ class ReportSessionTest {
 
     @Test
     void partsOfAReportAreAcknowledgedTogether() {
-        ReportSession small = new ReportSession(PROCESS, 4_096);
+        ReportSession small = new ReportSession(PROCESS, 4_096, 2);
         for (int i = 0; i < 1_000; i++) {
             load.register(new HandleId(new DeploymentId("d" + i), 10 + i), new LoadMeter(0));
         }
