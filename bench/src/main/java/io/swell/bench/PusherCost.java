@@ -6,6 +6,7 @@ import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
 import io.swell.bench.worker.WorkerMain;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,6 +15,10 @@ import java.util.Map;
  * between their CPU times grows. The handles stay, so there are no blocks without them afterwards.
  */
 final class PusherCost {
+
+    /** Akka's timers would otherwise cost more, and vary more, than what is measured. */
+    private static final List<String> QUIET =
+            BenchNode.QUIET.lines().map(line -> "-D" + line.replace(" ", "")).toList();
 
     private final Samples before = new Samples();
     private final Samples after = new Samples();
@@ -35,6 +40,7 @@ final class PusherCost {
                 name,
                 WorkerMain.class,
                 512,
+                QUIET,
                 Integer.toString(BenchNode.freePort()),
                 Integer.toString(rig.controllerPort),
                 Integer.toString(0));
