@@ -11,8 +11,8 @@ import io.swell.shared.config.AutoscalingConfig;
  *
  * <p>Samples are at least {@code L / 64} apart; earlier ones are skipped, since each read brings its own {@code (now,
  * integral)} and the near edge is always exact. The far edge is exact where the load was constant between two samples,
- * and otherwise wrong by no more than {@code gap / 4L} of the highest load. 65 samples suffice, which bounds the
- * memory: 1.1 KB.
+ * and otherwise wrong by no more than {@code gap / 4L} of the highest load. The 64 {@link Buckets} between 65 samples
+ * suffice, which bounds the memory.
  *
  * <p>Maximum and minimum are over <em>buckets</em>: the periods between neighbouring samples, each at least {@code L /
  * 64} long. The time since the last sample counts to the last bucket until it is as long.
@@ -21,20 +21,20 @@ import io.swell.shared.config.AutoscalingConfig;
  */
 final class LookBackWindow {
 
-    private static final int BUCKETS = 64;
-    private static final int CAPACITY = BUCKETS + 1;
-
     /** Share of a load by which reports that arrive some milliseconds early or late change its mean. */
     private static final double JITTER = 1e-3;
 
     private final AggregationFunction function;
     private final long lookBackMicros;
     private final long spacingMicros;
-    /** Of each sample, the oldest first. */
-    private final long[] times = new long[CAPACITY];
+    /** The periods from the first sample to the last. */
+    private final Buckets buckets = new Buckets();
 
-    private final long[] integrals = new long[CAPACITY];
-    private int size;
+    private boolean hasSamples;
+    private long firstMicros;
+    private long firstIntegral;
+    private long lastMicros;
+    private long lastIntegral;
 
     /**
      * The window as numbers.
@@ -48,7 +48,7 @@ final class LookBackWindow {
     LookBackWindow(AggregationFunction function, long lookBackMicros) {
         this.function = function;
         this.lookBackMicros = lookBackMicros;
-        this.spacingMicros = Math.max(1, (lookBackMicros + BUCKETS - 1) / BUCKETS);
+        this.spacingMicros = Math.max(1, (lookBackMicros + Buckets.CAPACITY - 1) / Buckets.CAPACITY);
     }
 
     static LookBackWindow of(AutoscalingConfig config) {
@@ -57,8 +57,15 @@ final class LookBackWindow {
 
     /** The same past seen through another window. */
     LookBackWindow seenThrough(LookBackWindow other) {
-        for (int i = 0; i < size; i++) {
-            other.sample(times[i], integrals[i]);
+        long micros = firstMicros;
+        long integral = firstIntegral;
+        for (int i = 0; i < buckets.size(); i++) {
+            other.sample(micros, integral);
+            micros += buckets.micros(i);
+            integral += buckets.growth(i);
+        }
+        if (hasSamples) {
+            other.sample(lastMicros, lastIntegral);
         }
         return other;
     }
@@ -68,13 +75,18 @@ final class LookBackWindow {
      * sampled: then its correction counts as recent and is not spread over the time since the last sample.
      */
     void sample(long nowMicros, long integralMicros) {
-        if (size > 0 && nowMicros - times[size - 1] < spacingMicros) {
+        if (!hasSamples) {
+            hasSamples = true;
+            firstMicros = nowMicros;
+            firstIntegral = integralMicros;
+        } else if (nowMicros - lastMicros < spacingMicros) {
             return;
+        } else {
+            forgetBefore(nowMicros - lookBackMicros);
+            buckets.add(nowMicros - lastMicros, integralMicros - lastIntegral);
         }
-        forgetBefore(nowMicros - lookBackMicros);
-        times[size] = nowMicros;
-        integrals[size] = integralMicros;
-        size++;
+        lastMicros = nowMicros;
+        lastIntegral = integralMicros;
     }
 
     long lookBackMicros() {
@@ -86,21 +98,24 @@ final class LookBackWindow {
      * deployment need not be evaluated. An equal mean is not enough: it may be chance.
      */
     boolean isConstant(Observation seen) {
-        long until = seen.nowMicros();
-        long integral = seen.integralMicros();
-        for (int i = size - 1; i >= 0; i--) {
-            if (Math.abs(integral - integrals[i] - seen.ongoing() * (until - times[i])) > 1) {
+        if (hasSamples && !isAt(seen.ongoing(), seen.nowMicros() - lastMicros, seen.integralMicros() - lastIntegral)) {
+            return false;
+        }
+        for (int i = buckets.size() - 1; i >= 0; i--) {
+            if (!isAt(seen.ongoing(), buckets.micros(i), buckets.growth(i))) {
                 return false;
             }
-            until = times[i];
-            integral = integrals[i];
         }
         return true;
     }
 
+    private static boolean isAt(double ongoing, long micros, long growth) {
+        return Math.abs(growth - ongoing * micros) <= 1;
+    }
+
     /** How much of the look-back period was watched until {@code nowMicros}. */
     long watchedMicros(long nowMicros) {
-        return size == 0 ? 0 : Math.max(0, Math.min(nowMicros - times[0], lookBackMicros));
+        return hasSamples ? Math.max(0, Math.min(nowMicros - firstMicros, lookBackMicros)) : 0;
     }
 
     /** Reads the window. */
@@ -125,7 +140,7 @@ final class LookBackWindow {
     double value(long nowMicros, long integralMicros, double live) {
         long edge = nowMicros - lookBackMicros;
         forgetBefore(edge);
-        if (size == 0 || nowMicros <= times[0]) {
+        if (!hasSamples || nowMicros <= firstMicros) {
             return live;
         }
         return function == AggregationFunction.MEAN
@@ -134,25 +149,33 @@ final class LookBackWindow {
     }
 
     private double mean(long edge, long nowMicros, long integralMicros) {
-        if (edge <= times[0]) {
-            return rate(nowMicros - times[0], integralMicros - integrals[0]);
+        long growth = integralMicros - firstIntegral;
+        if (edge <= firstMicros) {
+            return rate(nowMicros - firstMicros, growth);
         }
-        long afterMicros = size > 1 ? times[1] : nowMicros;
-        long after = size > 1 ? integrals[1] : integralMicros;
-        double ongoingAtEdge = (double) (after - integrals[0]) / (afterMicros - times[0]);
-        long fromEdge = (long) Math.rint(ongoingAtEdge * (afterMicros - edge));
-        return rate(lookBackMicros, integralMicros - after + fromEdge);
+        long oldestMicros = buckets.size() > 0 ? buckets.micros(0) : nowMicros - firstMicros;
+        long oldestGrowth = buckets.size() > 0 ? buckets.growth(0) : growth;
+        double ongoingAtEdge = (double) oldestGrowth / oldestMicros;
+        long fromEdge = (long) Math.rint(ongoingAtEdge * (firstMicros + oldestMicros - edge));
+        return rate(lookBackMicros, growth - oldestGrowth + fromEdge);
     }
 
     private double extreme(long nowMicros, long integralMicros, boolean highest) {
-        int last = size - 1;
-        if (last > 0 && nowMicros - times[last] < spacingMicros) {
-            last--;
+        int whole = buckets.size();
+        long micros = nowMicros - lastMicros;
+        long growth = integralMicros - lastIntegral;
+        if (whole > 0 && micros < spacingMicros) {
+            whole--;
+            micros += buckets.micros(whole);
+            growth += buckets.growth(whole);
         }
-        double found = rate(nowMicros - times[last], integralMicros - integrals[last]);
-        for (int i = last; i > 0; i--) {
-            double mean = rate(times[i] - times[i - 1], integrals[i] - integrals[i - 1]);
-            found = highest ? Math.max(found, mean) : Math.min(found, mean);
+        double found = rate(micros, growth);
+        for (int i = 0; i < whole; i++) {
+            // A division for each bucket would take most of a decision's time.
+            double excess = buckets.growth(i) - found * buckets.micros(i);
+            if (highest ? excess > 0 : excess < 0) {
+                found = rate(buckets.micros(i), buckets.growth(i));
+            }
         }
         return found;
     }
@@ -163,14 +186,10 @@ final class LookBackWindow {
 
     /** Keeps one sample at the edge or before it, for the interpolation. */
     private void forgetBefore(long edge) {
-        int gone = 0;
-        while (gone + 1 < size && times[gone + 1] <= edge) {
-            gone++;
-        }
-        if (gone > 0) {
-            size -= gone;
-            System.arraycopy(times, gone, times, 0, size);
-            System.arraycopy(integrals, gone, integrals, 0, size);
+        while (buckets.size() > 0 && firstMicros + buckets.micros(0) <= edge) {
+            firstMicros += buckets.micros(0);
+            firstIntegral += buckets.growth(0);
+            buckets.removeOldest();
         }
     }
 }
