@@ -95,6 +95,6 @@ final class BudgetMember {
     }
 
     private Decision override(DecisionReason reason, int from, int to, Decision decided) {
-        return decided.override(reason, from, to, new Overridden(decided, budget, 0), decided.memory());
+        return decided.override(reason, from, to, new Overridden(decided, budget, 0));
     }
 }

@@ -12,17 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param target replicas the deployment has from now on
  * @param reason the rule that decided in the end
  * @param overridden the decision that this one overrides; null for none
- * @param dueMicros when to decide again though nothing happens; {@link Long#MAX_VALUE} for never
- * @param memory what the next decision continues from
  */
-public record Decision(
-        int before,
-        int target,
-        DecisionReason reason,
-        Basis basis,
-        @Nullable Overridden overridden,
-        long dueMicros,
-        Memory memory) {
+public record Decision(int before, int target, DecisionReason reason, Basis basis, @Nullable Overridden overridden) {
 
     /**
      * The numbers behind a decision.
@@ -87,15 +78,6 @@ public record Decision(
      */
     public record Overridden(Decision decision, String budget, long remainingMicros) {}
 
-    /**
-     * What the next decision continues from.
-     *
-     * @param replicas decided last; not the target where a budget has less room or the deployment only recommends
-     * @param delay since when another number has been wanted
-     * @param recentPeak null without {@code downscale-to-recent-peak}
-     */
-    record Memory(int replicas, ScalingDelay delay, @Nullable RecentPeak recentPeak) {}
-
     public long atMicros() {
         return basis.atMicros();
     }
@@ -123,26 +105,22 @@ public record Decision(
     Decision explained(String followed) {
         return followed.isEmpty()
                 ? this
-                : new Decision(
-                        before, target, reason, basis.with(basis.delay(), followed), overridden, dueMicros, memory);
+                : new Decision(before, target, reason, basis.with(basis.delay(), followed), overridden);
     }
 
     /** The fallback replicas, since data has been missing for too long. */
     Decision fallBack(int replicas, Delay missing) {
-        Memory next = new Memory(replicas, memory.delay(), memory.recentPeak());
-        return new Decision(
-                before, replicas, DecisionReason.FALLBACK, basis.with(missing, ""), overridden, dueMicros, next);
+
+        return new Decision(before, replicas, DecisionReason.FALLBACK, basis.with(missing, ""), overridden);
     }
 
     /** A decision that overrides this one. */
-    Decision override(DecisionReason why, int from, int to, Overridden by, Memory next) {
-        return new Decision(from, to, why, basis, by, dueMicros, next);
+    Decision override(DecisionReason why, int from, int to, Overridden by) {
+        return new Decision(from, to, why, basis, by);
     }
 
     /** The same decision with other targets. */
     Decision between(int from, int to) {
-        return from == before && to == target
-                ? this
-                : new Decision(from, to, reason, basis, overridden, dueMicros, memory);
+        return from == before && to == target ? this : new Decision(from, to, reason, basis, overridden);
     }
 }

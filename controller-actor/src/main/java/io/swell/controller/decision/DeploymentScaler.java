@@ -2,8 +2,8 @@ package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
-import io.swell.controller.decision.Decision.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
+import io.swell.controller.decision.Outcome.Memory;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;
@@ -78,18 +78,19 @@ public final class DeploymentScaler {
         if (seen.coverage().hasReports()) {
             policy.watch(decider.context(load.ongoing()));
         }
-        Decision decided = decider.decide();
+        Outcome decided = decider.decide();
         if (memory.recentPeak() != null) {
-            int wanted = now.bounds().clamp(decided.basis().wanted().replicas());
+            int wanted = now.bounds().clamp(decided.decision().basis().wanted().replicas());
             memory.recentPeak().record(seen.nowMicros(), wanted);
         }
         if (!queue.problem().isEmpty()) {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Decision decision = overrides.apply(decided, target);
-        memory = decision.memory();
-        dueMicros = Math.min(decision.dueMicros(), overrides.dueMicros(seen.nowMicros()));
+        Outcome outcome = overrides.apply(decided, target);
+        Decision decision = outcome.decision();
+        memory = outcome.memory();
+        dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
         if (budget == null) {
             return carryOut(decision);
         }
@@ -163,7 +164,9 @@ public final class DeploymentScaler {
 
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
-        return overrides.apply(decider(now, seen, window.read(seen)).decide(), target);
+        return overrides
+                .apply(decider(now, seen, window.read(seen)).decide(), target)
+                .decision();
     }
 
     /** The latest decision. */
@@ -177,6 +180,11 @@ public final class DeploymentScaler {
      */
     long dueMicros() {
         return dueMicros;
+    }
+
+    /** Since when another number of replicas has been wanted. */
+    ScalingDelay delay() {
+        return memory.delay();
     }
 
     /** Continues from another target, as a new controller does. A delay that has begun continues. */

@@ -3,7 +3,6 @@ package io.swell.controller.decision;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.decision.Decision.Delay;
-import io.swell.controller.decision.Decision.Memory;
 import io.swell.controller.decision.Decision.Overridden;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
@@ -99,44 +98,44 @@ final class Overrides {
     }
 
     /**
-     * The decision after all of them.
+     * The outcome after all of them.
      *
      * @param target replicas the deployment has so far
      */
-    Decision apply(Decision decided, int target) {
-        long now = decided.atMicros();
-        Decision decision = fallBack(decided);
+    Outcome apply(Outcome decided, int target) {
+        Outcome outcome = fallBack(decided);
+        Decision decision = outcome.decision();
+        long now = decision.atMicros();
         ScalingOrder held = order(now);
         if (held != null) {
             long until = micros(held.untilMillis());
             Overridden by = new Overridden(decision, "", until == Long.MAX_VALUE ? until : until - now);
-            Memory next = new Memory(
-                    held.replicas(), ScalingDelay.NONE, decision.memory().recentPeak());
-            return decision.override(held.reason(), target, held.replicas(), by, next);
+            return outcome.continuedFrom(
+                    decision.override(held.reason(), target, held.replicas(), by), ScalingDelay.NONE);
         }
-        return rules.config().overlays().recommendOnly()
-                ? decision.override(
-                        DecisionReason.RECOMMENDS_ONLY,
-                        target,
-                        target,
-                        new Overridden(decision, "", 0),
-                        decision.memory())
-                : decision;
+        if (rules.config().overlays().recommendOnly()) {
+            Overridden by = new Overridden(decision, "", 0);
+            return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, target, by));
+        }
+        return outcome;
     }
 
-    private Decision fallBack(Decision decided) {
+    private Outcome fallBack(Outcome outcome) {
+        Decision decided = outcome.decision();
         FallbackConfig fallback = rules.config().overlays().fallback().orElse(null);
         if (fallback == null
                 || dataMissingSinceMicros == NOT_MISSING
                 || hasData(decided.basis().coverage())) {
-            return decided;
+            return outcome;
         }
         long missing = decided.atMicros() - dataMissingSinceMicros;
         long patience = DecisionRules.micros(fallback.after());
         int replicas = scheduled.bounds().clamp(fallback.replicas());
         return missing >= patience && decided.target() <= replicas
-                ? decided.fallBack(replicas, new Delay(missing, patience))
-                : decided;
+                ? outcome.continuedFrom(
+                        decided.fallBack(replicas, new Delay(missing, patience)),
+                        outcome.memory().delay())
+                : outcome;
     }
 
     /** When one of them may begin or end though nothing happens; {@link Long#MAX_VALUE} for never. */

@@ -96,7 +96,7 @@ class RayServeVectorsTest {
                         .as(step + " of " + vector)
                         .isEqualTo(expected(vector, step, bounded));
                 if (step.has("expected_since") && step.get("expected_since").isNull()) {
-                    assertThat(dryRun.state().explain().memory().delay()).isEqualTo(ScalingDelay.NONE);
+                    assertThat(dryRun.state().delay()).isEqualTo(ScalingDelay.NONE);
                 }
             }
         });
