@@ -11,7 +11,9 @@ import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -25,6 +27,9 @@ final class ScaledDeployments {
     private final PolicyLimit limit;
     /** Null for ordinals of deployments that do not exist. */
     private final List<@Nullable Scaled> byOrdinal = new ArrayList<>();
+
+    /** Deployments that are declared alike share their rules, which then stay in the processor's cache. */
+    private final Map<Declared, DecisionRules> sharedRules = new HashMap<>();
 
     private final Queue<Scaled> dirty = new ArrayDeque<>();
     private final DueDeployments<Scaled> due = new DueDeployments<>();
@@ -56,6 +61,8 @@ final class ScaledDeployments {
         }
     }
 
+    private record Declared(AutoscalingConfig config, int slots) {}
+
     /** See {@link Autoscaler#deploy}. */
     Scaled deploy(DeploymentId deployment, AutoscalingConfig config, int slots, long nowMicros) {
         Scaled known = find(deployment);
@@ -63,11 +70,11 @@ final class ScaledDeployments {
             known.state.reconfigure(config, slots, nowMicros);
             return known;
         }
+        DecisionRules rules = sharedRules.computeIfAbsent(
+                new Declared(config, slots),
+                first -> DecisionRules.of(config, slots, DecisionRules.micros(settings.evaluationInterval())));
         DeploymentScaler state = new DeploymentScaler(
-                deployment,
-                DecisionRules.of(config, slots, DecisionRules.micros(settings.evaluationInterval())),
-                PolicyInUse.named(config.policy(), limit),
-                settings.decisionHistory());
+                deployment, rules, PolicyInUse.named(config.policy(), limit), settings.decisionHistory());
         Scaled added = new Scaled(state, load.load(deployment));
         while (byOrdinal.size() <= added.load.ordinal()) {
             byOrdinal.add(null);
@@ -85,6 +92,7 @@ final class ScaledDeployments {
             load.release(deployment);
             due.schedule(known.slot, DueDeployments.NEVER);
             dirty.remove(known);
+            sharedRules.clear(); // or they would pile up while deployments come and go
         }
         return known;
     }

@@ -25,6 +25,7 @@ public final class DeployedSpecs {
     private final Map<DeploymentId, DeploymentConfig> tried = new HashMap<>();
     private final List<BudgetConfig> budgets;
     private final Map<ReplicaTemplate, ReplicaTemplate> templates = new HashMap<>();
+    private final Map<RoutingLimits, RoutingLimits> limits = new HashMap<>();
     private List<DeploymentId> inOrder;
 
     /** @param applied status of the configurations that operators applied */
@@ -115,12 +116,15 @@ public final class DeployedSpecs {
                 config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L));
     }
 
-    public static RoutingLimits limits(DeploymentConfig config) {
-        return new RoutingLimits(
-                config.maxOngoingRequests(),
-                config.maxQueuedRequests(),
-                config.autoscaling().sloWait(),
-                config.routing());
+    /** The same object for all deployments with equal limits. */
+    public RoutingLimits limits(DeploymentConfig config) {
+        return limits.computeIfAbsent(
+                new RoutingLimits(
+                        config.maxOngoingRequests(),
+                        config.maxQueuedRequests(),
+                        config.autoscaling().sloWait(),
+                        config.routing()),
+                first -> first);
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +143,8 @@ final class Hosts {
                                         hosts.size(),
                                         Placement.words(
                                                 Map.of(amount.getKey(), largest.getOrDefault(amount.getKey(), 0.0)))))
-                        .collect(Collectors.joining("; "));
+                        .reduce((one, other) -> one + "; " + other)
+                        .orElse("");
     }
 
     /** Null if the process has not reported. */

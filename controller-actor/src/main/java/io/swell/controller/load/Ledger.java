@@ -14,7 +14,7 @@ final class Ledger {
 
     private final DeploymentLoads loads = new DeploymentLoads();
     private final Changes changes = new Changes();
-    private final List<Interest> interests = new ArrayList<>();
+    private List<Interest> interests = new ArrayList<>();
     private final List<Receipt.RefusedEntry> refused = new ArrayList<>();
     private final ChangeListener beforeChange;
     private final LoadColumns columns = new LoadColumns();
@@ -50,8 +50,8 @@ final class Ledger {
     }
 
     List<Interest> takeInterests() {
-        List<Interest> taken = List.copyOf(interests);
-        interests.clear();
+        List<Interest> taken = interests;
+        interests = new ArrayList<>(); // the first reports make it as long as processes times deployments
         return taken;
     }
 

@@ -43,8 +43,7 @@ public final class ControllerData implements Extension {
     private ControllerData(ActorSystem<?> system) {
         this.self = new SelfUniqueAddress(Cluster.get(system).selfMember().uniqueAddress());
         // Deltas of many maps would be sent as one message, which could exceed Artery's frame and be lost. Whole maps
-        // are
-        // small, and gossip about several is split to fit.
+        // are small, and gossip about several is split to fit.
         ReplicatorSettings settings = akka.cluster.ddata.typed.javadsl.ReplicatorSettings.create(system)
                 .withRole(ControllerSingleton.ROLE)
                 .withDeltaCrdtEnabled(false);

@@ -291,7 +291,7 @@ public final class SavedTexts {
                                 change.text(),
                                 (previous, text) -> change.timeAfter(previous));
             }
-            return changed;
+            return changed.resetDelta(); // deltas are not sent, but the replicator would keep them
         });
     }
 

@@ -189,7 +189,7 @@ public final class StatusBoard {
                 deployment,
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
-                DeployedSpecs.limits(config),
+                specs.limits(config),
                 located(deployment));
     }
 

@@ -158,8 +158,8 @@ final class DeploymentsReader {
                 config.maxOngoingRequests(),
                 config.maxQueuedRequests(),
                 first(config.resources()),
-                config.gracefulShutdownTimeout(),
-                config.abandonedRequestTimeout(),
+                first(config.gracefulShutdownTimeout()),
+                first(config.abandonedRequestTimeout()),
                 first(config.routing()),
                 first(config.autoscaling()),
                 config.hosted());
