@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Measures the CPU time that 2,000 real, idle handles cost their process, including the pusher, its reports and their
- * acknowledgements. Two worker JVMs are identical until one gets the handles. The cost is how much the difference
- * between their CPU times grows. The handles stay, so there are no blocks without them afterwards.
+ * acknowledgements. Of two identical worker JVMs neither has handles at first, then one, then both. The cost is how much
+ * the difference between their CPU times is larger in the middle. That cancels a drift: the younger JVM catches up.
  */
 final class PusherCost {
 
@@ -21,6 +21,7 @@ final class PusherCost {
             BenchNode.QUIET.lines().map(line -> "-D" + line.replace(" ", "")).toList();
 
     private final Samples before = new Samples();
+    private final Samples between = new Samples();
     private final Samples after = new Samples();
 
     void measure(Rig rig, boolean quick) {
@@ -29,10 +30,16 @@ final class PusherCost {
             Rig.await("the workers to join", () -> isUp(worker) && isUp(other));
             Rig.sleep(Duration.ofSeconds(quick ? 5 : 15));
             blocks(worker, other, before, quick);
-            worker.ask("handles", Map.of("first", 0, "deployments", Idle.HANDLES, "each", 1));
-            Rig.sleep(Duration.ofSeconds(quick ? 6 : 20));
+            addHandles(worker, quick);
+            blocks(worker, other, between, quick);
+            addHandles(other, quick);
             blocks(worker, other, after, quick);
         }
+    }
+
+    private static void addHandles(ChildJvm worker, boolean quick) {
+        worker.ask("handles", Map.of("first", 0, "deployments", Idle.HANDLES, "each", 1));
+        Rig.sleep(Duration.ofSeconds(quick ? 6 : 20));
     }
 
     private static ChildJvm worker(Rig rig, String name) {
@@ -76,15 +83,13 @@ final class PusherCost {
     }
 
     void report(BenchReport report) {
-        Samples cost = after.minus(before.median());
+        Samples cost = between.minus((before.median() + after.median()) / 2);
         double percent = cost.median() / 10_000;
         report.line("");
         report.line("2,000 real, idle handles cost their JVM " + cost.text("%.0f") + " µs/s: how much its difference");
-        report.line("from an identical JVM without handles grew, from " + before.text("%.0f")
-                + " µs/s. Blocks vary by ±" + Math.round(Math.max(before.spread(), after.spread())) + " µs/s;");
-        report.line(
-                "a smaller cost is noise. For the handles the process only runs one timer and, per interval, sends");
-        report.line("one report of one message and receives its acknowledgement.");
+        report.line("from an identical JVM was larger than before, " + before.text("%.0f") + " µs/s, and than when");
+        report.line("both had handles, " + after.text("%.0f") + " µs/s. Blocks vary by ±"
+                + Math.round(Math.max(before.spread(), after.spread())) + " µs/s; a smaller cost is noise.");
         report.must(Must.atMost("CPU of the pusher, 2,000 idle handles, 1 s interval", "% of a core", 0.5, percent));
         Map<String, Object> figures = report.variant("pusher");
         figures.put("processCpuMicrosPerSecond", cost.median());
