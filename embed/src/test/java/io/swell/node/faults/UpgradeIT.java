@@ -49,6 +49,7 @@ class UpgradeIT {
             cluster.awaitReplicas(REPLICAS, releasedCaller, presentCaller);
             int from = presentCaller.now();
             callers.forEach(caller -> caller.load(4));
+            callers.forEach(caller -> caller.awaitServedBy(second));
 
             NodeProcess newSecond = replace(cluster, second, callers);
             NodeProcess newThird = replace(cluster, third, callers);
