@@ -7,12 +7,13 @@ import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,10 @@ public final class ClusterHistory {
             (DeploymentTrack.FINE_STEPS + DeploymentTrack.COARSE_STEPS) * Measure.COUNT * Float.BYTES
                     + ReplayTrack.MOST_BYTES;
 
-    private final TreeMap<DeploymentId, DeploymentTrack> tracks = new TreeMap<>();
+    /** Not sorted: comparing names would cost more than adding a sample. */
+    private final Map<DeploymentId, DeploymentTrack> tracks = new HashMap<>();
+
+    private final NavigableSet<DeploymentId> inOrder = new TreeSet<>();
     private long knownMillis;
     private long sinceMillis = Long.MAX_VALUE;
     private long watchedMillis;
@@ -45,8 +49,7 @@ public final class ClusterHistory {
             tracks.values().forEach(track -> track.skip(knownMillis, sample.fromMillis()));
         }
         for (DeploymentSample changed : sample.changed()) {
-            tracks.computeIfAbsent(changed.deployment(), id -> new DeploymentTrack(id, sample.fromMillis()))
-                    .add(changed, sample.fromMillis(), sample.toMillis());
+            track(changed.deployment(), sample.fromMillis()).add(changed, sample.fromMillis(), sample.toMillis());
         }
         for (ClusterSample.Arrivals each : sample.arrivals()) {
             find(each.deployment()).ifPresent(track -> track.replay()
@@ -81,6 +84,13 @@ public final class ClusterHistory {
                 .between(deployment, fromMillis, toMillis));
     }
 
+    private DeploymentTrack track(DeploymentId deployment, long nowMillis) {
+        return tracks.computeIfAbsent(deployment, added -> {
+            inOrder.add(added);
+            return new DeploymentTrack(added, nowMillis);
+        });
+    }
+
     private Optional<DeploymentTrack> find(DeploymentId deployment) {
         return Optional.ofNullable(tracks.get(deployment));
     }
@@ -97,9 +107,9 @@ public final class ClusterHistory {
             knownMillis = endMillis;
             // Copies of a removed deployment end without notice.
             tracks.values().removeIf(track -> track.endedBefore(endMillis - SPAN_MILLIS));
+            inOrder.retainAll(tracks.keySet());
         }
-        tracks.computeIfAbsent(copy.deployment(), id -> new DeploymentTrack(id, endMillis))
-                .take(copy, endMillis);
+        track(copy.deployment(), endMillis).take(copy, endMillis);
         for (int step = 0; step < copy.steps(); step++) {
             if (copy.amount(step, Measure.WATCHED) > 0) {
                 sinceMillis = Math.min(sinceMillis, copy.startMillis() + (long) step * copy.stepMillis());
@@ -111,6 +121,7 @@ public final class ClusterHistory {
     /** Forgets all other deployments. */
     public void keepOnly(Set<DeploymentId> deployed) {
         tracks.keySet().retainAll(deployed);
+        inOrder.retainAll(deployed);
     }
 
     /** End of the latest sample, in milliseconds since 1970. */
@@ -130,19 +141,14 @@ public final class ClusterHistory {
 
     /** Deployments whose name comes later, in order. */
     public Collection<DeploymentId> deploymentsAfter(String name) {
-        return after(name).keySet();
+        return name.isEmpty() ? inOrder : inOrder.tailSet(new DeploymentId(name), false);
     }
 
     /** The same without deployments that never changed: their present values are their whole history. */
     public Collection<DeploymentId> changingAfter(String name) {
-        return after(name).entrySet().stream()
-                .filter(entry -> entry.getValue().hasChanged())
-                .map(Map.Entry::getKey)
+        return deploymentsAfter(name).stream()
+                .filter(deployment -> find(deployment).orElseThrow().hasChanged())
                 .toList();
-    }
-
-    private SortedMap<DeploymentId, DeploymentTrack> after(String name) {
-        return name.isEmpty() ? tracks : tracks.tailMap(new DeploymentId(name), false);
     }
 
     /** The history of a deployment as it is stored: an hour in coarse steps, the latest of them as fine steps. */
