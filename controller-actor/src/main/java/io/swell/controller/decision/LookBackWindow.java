@@ -11,7 +11,7 @@ import io.swell.shared.config.AutoscalingConfig;
  *
  * <p>Samples are at least {@code L / 64} apart; earlier ones are skipped, since each read brings its own {@code (now,
  * integral)} and the near edge is always exact. The far edge is exact where the load was constant between two samples,
- * and otherwise wrong by no more than {@code gap / 4L} of the highest load. The 64 {@link Buckets} between 65 samples
+ * and otherwise wrong by no more than {@code gap / 4L} of the highest load. The 64 {@link WindowBuckets} between 65 samples
  * suffice, which bounds the memory.
  *
  * <p>Maximum and minimum are over <em>buckets</em>: the periods between neighbouring samples, each at least {@code L /
@@ -28,7 +28,7 @@ final class LookBackWindow {
     private final long lookBackMicros;
     private final long spacingMicros;
     /** The periods from the first sample to the last. */
-    private final Buckets buckets = new Buckets();
+    private final WindowBuckets buckets = new WindowBuckets();
 
     private boolean hasSamples;
     private long firstMicros;
@@ -48,7 +48,7 @@ final class LookBackWindow {
     LookBackWindow(AggregationFunction function, long lookBackMicros) {
         this.function = function;
         this.lookBackMicros = lookBackMicros;
-        this.spacingMicros = Math.max(1, (lookBackMicros + Buckets.CAPACITY - 1) / Buckets.CAPACITY);
+        this.spacingMicros = Math.max(1, (lookBackMicros + WindowBuckets.CAPACITY - 1) / WindowBuckets.CAPACITY);
     }
 
     static LookBackWindow of(AutoscalingConfig config) {

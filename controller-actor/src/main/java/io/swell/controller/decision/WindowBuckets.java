@@ -4,7 +4,7 @@ package io.swell.controller.decision;
  * A queue of up to 64 consecutive periods, each with its length and the growth of an integral in it. Each deployment
  * has one, so values take 4 bytes where they fit: 35 minutes, or half a second of 4,000 requests.
  */
-final class Buckets {
+final class WindowBuckets {
 
     /** A power of two. */
     static final int CAPACITY = 64;
@@ -46,11 +46,8 @@ final class Buckets {
     }
 
     void removeOldest() {
-        int cell = cell(0);
-        largeValues -= (cells[cell] == LARGE ? 1 : 0) + (cells[cell + 1] == LARGE ? 1 : 0);
-        if (largeValues == 0) {
-            large = NONE;
-        }
+        release(cell(0));
+        release(cell(0) + 1);
         oldest = (oldest + 1) % CAPACITY;
         size--;
     }
@@ -70,6 +67,12 @@ final class Buckets {
                 large = new long[cells.length];
             }
             large[cell] = value;
+        }
+    }
+
+    private void release(int cell) {
+        if (cells[cell] == LARGE && --largeValues == 0) {
+            large = NONE;
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class BucketsTest {
+class WindowBucketsTest {
 
     private static final long[] EDGES = {
         Long.MIN_VALUE,
@@ -23,11 +23,12 @@ class BucketsTest {
     @ValueSource(longs = {1, 2, 3})
     void keepsValuesOfAnySizeInOrder(long seed) {
         Random random = new Random(seed);
-        Buckets buckets = new Buckets();
+        WindowBuckets buckets = new WindowBuckets();
         List<List<Long>> expected = new ArrayList<>();
         for (int step = 0; step < 3_000; step++) {
             boolean fills = step / 300 % 2 == 0;
-            if (expected.isEmpty() || (expected.size() < Buckets.CAPACITY && random.nextInt(4) < (fills ? 3 : 1))) {
+            if (expected.isEmpty()
+                    || (expected.size() < WindowBuckets.CAPACITY && random.nextInt(4) < (fills ? 3 : 1))) {
                 List<Long> bucket = List.of(draw(random), draw(random));
                 buckets.add(bucket.get(0), bucket.get(1));
                 expected.add(bucket);
@@ -43,7 +44,7 @@ class BucketsTest {
         return random.nextInt(30) == 0 ? EDGES[random.nextInt(EDGES.length)] : random.nextInt();
     }
 
-    private static List<List<Long>> content(Buckets buckets) {
+    private static List<List<Long>> content(WindowBuckets buckets) {
         List<List<Long>> all = new ArrayList<>();
         for (int i = 0; i < buckets.size(); i++) {
             all.add(List.of(buckets.micros(i), buckets.growth(i)));
