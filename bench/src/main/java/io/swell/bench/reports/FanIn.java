@@ -44,6 +44,9 @@ public final class FanIn implements Bench {
     /** Lets the look-back windows settle where no simpler way to report is measured after Swell. */
     private static final Duration WINDOWS_SETTLE = Duration.ofSeconds(6);
 
+    /** The load of the warm-up raised targets, which fall after {@code downscale-delay}. */
+    private static final Duration DOWNSCALES_END = Duration.ofSeconds(20);
+
     private static final Duration OFF_SETTLES = Duration.ofMillis(1_500);
 
     /** Seconds for which each kind of block is measured: the smaller the cost, the longer. */
@@ -65,7 +68,7 @@ public final class FanIn implements Bench {
             rig.site.admitHosts(0, FanInCase.PROCESSES, true);
             rig.site.create(0, FanInCase.PROCESSES, FanInCase.HANDLES, FanInCase.HANDLES);
             warmUp(rig, call.quick());
-            Rig.sleep(Duration.ofSeconds(6));
+            Rig.sleep(DOWNSCALES_END);
             off(rig, lengths);
             for (int round = 0; round < (call.quick() ? 1 : ROUNDS); round++) {
                 for (double changing : CHANGING) {
