@@ -13,8 +13,6 @@ final class HistoryRing implements StepSink {
     /** Number of the newest step that was written, counted from 1970. */
     private long newest = -1;
 
-    private int newestCell;
-
     HistoryRing(int stepMillis, int steps) {
         this.stepMillis = stepMillis;
         this.steps = steps;
@@ -40,14 +38,9 @@ final class HistoryRing implements StepSink {
 
     @Override
     public void add(Measure measure, long atMillis, double amount) {
-        if (amount == 0) {
-            return;
-        }
-        // Nearly all amounts are for the newest step, and finding a step takes two divisions.
-        if (atMillis < endMillis() && atMillis >= endMillis() - stepMillis && !isEmpty()) {
-            amounts[newestCell + measure.place()] += (float) amount;
-        } else if (reach(atMillis / stepMillis)) {
-            amounts[cell(atMillis / stepMillis) + measure.place()] += (float) amount;
+        long step = atMillis / stepMillis;
+        if (amount != 0 && reach(step)) {
+            amounts[cell(step) + measure.place()] += (float) amount;
         }
     }
 
@@ -79,7 +72,6 @@ final class HistoryRing implements StepSink {
                 Arrays.fill(amounts, cell(next), cell(next) + Measure.COUNT, 0);
             }
             newest = step;
-            newestCell = cell(step);
         }
         return step > newest - steps;
     }
