@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.pattern.StatusReply;
+import io.swell.shared.timer.SameThread;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,7 @@ final class BehaviorHandler<Q, A> implements RequestHandler<Q, A> {
                 },
                 LONGEST_ASK,
                 started.system().scheduler());
-        answer.handle((response, failure) -> unanswered.remove(context));
+        answer.handleAsync((response, failure) -> unanswered.remove(context), SameThread.INSTANCE);
         return answer;
     }
 

@@ -15,13 +15,13 @@ import io.swell.handle.DeploymentHandle;
 import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.timer.SameThread;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -51,11 +51,6 @@ public final class CallNode {
             """;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    /**
-     * Continues on the thread that has the answer. An ask otherwise continues on Java's common pool, or on a new thread if
-     * that has only one, which costs more than the ask.
-     */
-    private static final Executor ANY_THREAD = Runnable::run;
 
     private static final String ACTOR = "bench-echo";
 
@@ -124,7 +119,7 @@ public final class CallNode {
                 }
                 free.release();
             };
-            called.apply(calls).whenCompleteAsync(ended, ANY_THREAD);
+            called.apply(calls).whenCompleteAsync(ended, SameThread.INSTANCE);
         }
         free.acquireUninterruptibly(inFlight);
         return Map.of("calls", calls, "failed", failed.sum());

@@ -6,6 +6,7 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.timer.SameThread;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -104,7 +105,8 @@ final class GuardedHandler {
                 if (stage == null) {
                     throw new NullPointerException("the handler's " + method + " returned null instead of a stage");
                 }
-                return stage.handle((value, failure) -> outcome.complete(new Outcome(value, failure)));
+                return stage.handleAsync(
+                        (value, failure) -> outcome.complete(new Outcome(value, failure)), SameThread.INSTANCE);
             });
         } catch (Throwable e) {
             outcome.complete(new Outcome(null, e));

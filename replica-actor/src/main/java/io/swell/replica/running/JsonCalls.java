@@ -10,6 +10,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.PayloadJson;
+import io.swell.shared.timer.SameThread;
 import java.io.NotSerializableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,8 @@ final class JsonCalls {
         CompletionStage<Object> answer = handler.handle(request, context);
         return answer == null
                 ? null
-                : answer.thenApply(response -> response == null ? null : reply(json, response, types));
+                : answer.thenApplyAsync(
+                        response -> response == null ? null : reply(json, response, types), SameThread.INSTANCE);
     }
 
     private static JsonCall.Reply reply(PayloadJson json, Object response, HandlerTypes types) {

@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.dispatch.Futures;
 import akka.pattern.StatusReply;
 import io.swell.replica.BehaviorRequest;
+import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.Promise;
+import scala.jdk.javaapi.FutureConverters;
 
 final class BehaviorHandlerTest {
 
@@ -118,5 +124,33 @@ final class BehaviorHandlerTest {
         other.tell(ReplicaActor.Order.STOP);
 
         watcher.expectTerminated(actor[0]);
+    }
+
+    /** Otherwise each answer takes a detour over Java's common pool, or starts a thread if the JVM has few processors. */
+    @Test
+    void theAnswerOfAnAskIsTakenOnTheThreadThatCompletesIt() {
+        Promise<Void> ask = Futures.promise();
+        RequestHandler<String, String> asking = new RequestHandler<>() {
+            @Override
+            public CompletionStage<String> handle(String request, RequestContext context) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<Void> check() {
+                return FutureConverters.asJava(ask.future());
+            }
+        };
+        CompletableFuture<Thread> taken = new GuardedHandler(
+                        replica, asking, new CallingThread(), new JsonCalls(fixture.kit.system(), handler -> {
+                            throw new UnsupportedOperationException();
+                        }))
+                .check()
+                .thenApply(outcome -> Thread.currentThread())
+                .toCompletableFuture();
+
+        ask.success(null);
+
+        assertThat(taken).isCompletedWithValue(Thread.currentThread());
     }
 }

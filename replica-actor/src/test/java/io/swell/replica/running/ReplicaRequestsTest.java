@@ -22,7 +22,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -322,8 +324,8 @@ final class ReplicaRequestsTest {
 
     private static final class DeafStage extends CompletableFuture<Object> {
         @Override
-        public <U> CompletableFuture<U> handle(
-                java.util.function.BiFunction<? super Object, Throwable, ? extends U> function) {
+        public <U> CompletableFuture<U> handleAsync(
+                BiFunction<? super Object, Throwable, ? extends U> function, Executor executor) {
             throw new UnsupportedOperationException("deaf");
         }
     }

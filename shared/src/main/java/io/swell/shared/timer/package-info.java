@@ -1,3 +1,3 @@
-/** A timer that is more precise than the scheduler of an actor system. */
+/** When and where short tasks run: a timer that is more precise than the scheduler of an actor system, and an executor without threads. */
 @org.jspecify.annotations.NullMarked
 package io.swell.shared.timer;

@@ -11,6 +11,7 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.timer.SameThread;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -140,17 +141,19 @@ final class OpenTelemetryTracing implements Tracing {
 
         @Override
         public <T> void endsWith(CompletionStage<T> end, Function<T, @Nullable String> problem) {
-            end.whenComplete((value, failure) -> {
-                @Nullable String text = failure == null ? problem.apply(value) : failure.toString();
-                try {
-                    if (text != null) {
-                        span.setStatus(StatusCode.ERROR, text);
-                    }
-                    span.end();
-                } catch (RuntimeException | LinkageError ofTracer) {
-                    failed(ofTracer);
-                }
-            });
+            end.whenCompleteAsync(
+                    (value, failure) -> {
+                        @Nullable String text = failure == null ? problem.apply(value) : failure.toString();
+                        try {
+                            if (text != null) {
+                                span.setStatus(StatusCode.ERROR, text);
+                            }
+                            span.end();
+                        } catch (RuntimeException | LinkageError ofTracer) {
+                            failed(ofTracer);
+                        }
+                    },
+                    SameThread.INSTANCE);
         }
     }
 }
