@@ -360,7 +360,13 @@ final class DeploymentState {
     }
 
     List<Replica> replicas(Predicate<Replica> which) {
-        return replicas.stream().filter(which).toList();
+        List<Replica> found = new ArrayList<>();
+        for (Replica replica : replicas) {
+            if (which.test(replica)) {
+                found.add(replica);
+            }
+        }
+        return found;
     }
 
     ReplicaCounts counts() {
@@ -376,6 +382,10 @@ final class DeploymentState {
     }
 
     int count(Predicate<Replica> which) {
-        return (int) replicas.stream().filter(which).count();
+        int count = 0;
+        for (Replica replica : replicas) {
+            count += which.test(replica) ? 1 : 0;
+        }
+        return count;
     }
 }

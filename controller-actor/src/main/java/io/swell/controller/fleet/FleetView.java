@@ -2,9 +2,11 @@ package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.id.ProcessId;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The replicas of one deployment at an instant.
@@ -42,11 +44,7 @@ public record FleetView(
                 deployment.count(Replica::isRunning),
                 deployment.count(Replica::isDraining),
                 deployment.pending(),
-                deployment.replicas().stream()
-                        .map(replica -> replica.host().id())
-                        .distinct()
-                        .sorted()
-                        .toList(),
+                hosts(deployment),
                 health(deployment, now),
                 detail(deployment, now),
                 limit(deployment));
@@ -63,16 +61,31 @@ public record FleetView(
         return outdated(deployment) > 0 ? DeploymentHealth.UPDATING : DeploymentHealth.HEALTHY;
     }
 
+    private static List<ProcessId> hosts(DeploymentState deployment) {
+        Set<ProcessId> hosts = new TreeSet<>();
+        deployment.replicas().forEach(replica -> hosts.add(replica.host().id()));
+        return List.copyOf(hosts);
+    }
+
     private static String detail(DeploymentState deployment, long now) {
-        return Stream.of(
-                        deployment.backoff().trouble(),
-                        update(deployment),
-                        replacing(deployment),
-                        starting(deployment, now),
-                        leaving(deployment),
-                        pending(deployment))
-                .filter(sentence -> !sentence.isEmpty())
-                .collect(Collectors.joining("; "));
+        return joined(
+                deployment.backoff().trouble(),
+                update(deployment),
+                replacing(deployment),
+                starting(deployment, now),
+                leaving(deployment),
+                pending(deployment));
+    }
+
+    /** Joins the sentences that are not empty. */
+    public static String joined(String... sentences) {
+        String all = "";
+        for (String sentence : sentences) {
+            if (!sentence.isEmpty()) {
+                all = all.isEmpty() ? sentence : all + "; " + sentence;
+            }
+        }
+        return all;
     }
 
     private static String update(DeploymentState deployment) {
@@ -134,22 +147,24 @@ public record FleetView(
     }
 
     private static String limit(DeploymentState deployment) {
-        Stream<String> cycle = deployment.replicas(Replica::isRunning).stream()
-                .map(Replica::cycle)
-                .filter(text -> !text.isEmpty())
-                .sorted()
-                .limit(1)
-                .map(text -> "calls in the cycle " + text + " found all slots taken and needed spare ones");
-        return Stream.concat(Stream.of(blocking(deployment)), cycle)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining("; "));
+        return joined(blocking(deployment), cycle(deployment));
+    }
+
+    private static String cycle(DeploymentState deployment) {
+        List<Replica> inCycles = deployment.replicas(
+                replica -> replica.isRunning() && !replica.cycle().isEmpty());
+        return inCycles.isEmpty()
+                ? ""
+                : "calls in the cycle "
+                        + Collections.min(inCycles, Comparator.comparing(Replica::cycle))
+                                .cycle() + " found all slots taken and needed spare ones";
     }
 
     private static String blocking(DeploymentState deployment) {
-        long blockedMillis = deployment.replicas(Replica::isRunning).stream()
-                .mapToLong(Replica::blockedMillis)
-                .max()
-                .orElse(0);
+        long blockedMillis = 0;
+        for (Replica replica : deployment.replicas(Replica::isRunning)) {
+            blockedMillis = Math.max(blockedMillis, replica.blockedMillis());
+        }
         return blockedMillis == 0
                 ? ""
                 : "limited by the handler, which blocks its replica for " + blockedMillis

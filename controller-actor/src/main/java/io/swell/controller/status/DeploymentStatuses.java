@@ -19,8 +19,6 @@ import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The status of one deployment: its load, its target, its replicas, and the reason of the latest decision. */
@@ -65,7 +63,7 @@ final class DeploymentStatuses {
                 view.pending(),
                 view.hosts().stream().map(ProcessId::address).toList(),
                 trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY,
-                joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail()),
+                FleetView.joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
@@ -75,10 +73,6 @@ final class DeploymentStatuses {
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
                 Optional.of(why));
-    }
-
-    private static String joined(String... sentences) {
-        return Stream.of(sentences).filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining("; "));
     }
 
     static Availability availability(FleetView view) {

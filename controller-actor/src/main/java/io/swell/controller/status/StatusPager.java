@@ -96,6 +96,9 @@ final class StatusPager {
 
     /** Leaves out the oldest decisions if the history alone is larger than a page. */
     static DeploymentStatus withinAPage(DeploymentStatus status) {
+        if (status.decisions().isEmpty()) {
+            return status;
+        }
         int room = MOST_BYTES - bytes(status) + bytesOfDecisions(status);
         List<DecisionStatus> all = status.decisions();
         int from = all.size();
