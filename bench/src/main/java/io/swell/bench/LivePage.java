@@ -53,6 +53,7 @@ final class LivePage implements Bench {
 
     private final Samples firstPaintMillis = new Samples();
     private final Samples updateMillis = new Samples();
+    private final Samples pauseSeconds = new Samples();
     private final Samples alone = new Samples();
     private final Samples watched = new Samples();
 
@@ -104,7 +105,9 @@ final class LivePage implements Bench {
                 double busy = viewers.busyMillis();
                 long updates = viewers.updates();
                 watched.add(percentOfACore(site, length));
-                updateMillis.add((viewers.busyMillis() - busy) / (viewers.updates() - updates));
+                long received = viewers.updates() - updates;
+                updateMillis.add((viewers.busyMillis() - busy) / received);
+                pauseSeconds.add((double) length.toSeconds() * VIEWERS / received);
             }
             double after = percentOfACore(site, length);
             alone.add((before + after) / 2);
@@ -137,6 +140,7 @@ final class LivePage implements Bench {
         report.table(new TextTable("figure", ">value")
                 .row("first paint, ms", firstPaintMillis.text("%.0f"))
                 .row("an update, ms of CPU", updateMillis.text("%.1f"))
+                .row("time between updates, s", pauseSeconds.text("%.1f"))
                 .row("controller without viewers, % of a core", alone.text("%.1f"))
                 .row("controller with five viewers, % of a core", watched.text("%.1f")));
         report.must(Must.atMost("first paint", "ms", 1_000, firstPaintMillis.median()));
@@ -145,6 +149,7 @@ final class LivePage implements Bench {
         Map<String, Object> figures = report.variant("five-viewers");
         figures.put("firstPaintMillis", firstPaintMillis.median());
         figures.put("updateMillis", updateMillis.median());
+        figures.put("secondsBetweenUpdates", pauseSeconds.median());
         figures.put("controllerPercentAlone", alone.median());
         figures.put("controllerPercentWatched", watched.median());
         return report;

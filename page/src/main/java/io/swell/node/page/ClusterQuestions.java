@@ -118,7 +118,8 @@ final class ClusterQuestions {
 
     /** The small charts of some deployments; none while the history does not answer. */
     CompletionStage<SparklinesView> past(List<DeploymentId> deployments) {
-        return history.steps(deployments, MINUTE, 1)
+        // The first answer only tells how much history there is.
+        return history.steps(deployments.stream().limit(1).toList(), MINUTE, 1)
                 .thenCompose(answer -> {
                     long known = answer.knownMillis() - answer.sinceMillis();
                     return history.steps(deployments, SparklinesView.stepMillis(known), SparklinesView.steps(known));

@@ -10,6 +10,7 @@ import io.swell.shared.protocol.HistoryAnswer;
 import io.swell.shared.protocol.HistoryCommand;
 import io.swell.shared.protocol.HistoryCommand.GetHistory;
 import io.swell.shared.protocol.history.DeploymentHistory;
+import io.swell.shared.timer.SameThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +50,9 @@ final class HistoryClient {
         if (hosts.isEmpty()) {
             return CompletableFuture.failedFuture(new TimeoutException("no node may host the controller"));
         }
-        return AskPattern.ask(
-                ControllerHosts.history(system, hosts.get(0)), question::apply, TIMEOUT, system.scheduler());
+        return AskPattern.<HistoryCommand, HistoryAnswer>ask(
+                        ControllerHosts.history(system, hosts.get(0)), question::apply, TIMEOUT, system.scheduler())
+                .thenApplyAsync(answer -> answer, SameThread.INSTANCE);
     }
 
     private CompletionStage<HistoryAnswer> collect(

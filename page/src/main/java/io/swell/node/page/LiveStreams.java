@@ -13,6 +13,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.swell.node.page.OverviewActor.GetNews;
 import io.swell.node.page.OverviewActor.News;
+import io.swell.shared.timer.SameThread;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -38,25 +39,30 @@ final class LiveStreams {
     private static final ByteString REFUSAL = ByteString.fromString("event: refused\ndata: This node already serves "
             + MOST + " live pages. Open the page at another node, or close one.\n\n");
 
+    private static final ByteString EVENT_START = ByteString.fromString("data: ");
+    private static final ByteString EVENT_END = ByteString.fromString("\n\n");
+
     private final AtomicInteger open = new AtomicInteger();
 
     /** The overview whenever it changes. */
     HttpResponse overview(ActorSystem<?> system, ActorRef<OverviewActor.Command> overview) {
         return response(Source.unfoldAsync(0L, since -> AskPattern.<OverviewActor.Command, News>ask(
                         overview, replyTo -> new GetNews(since, replyTo), ANSWER_LIMIT, system.scheduler())
-                .thenApply(news -> Optional.of(Pair.create(news.version(), news.json())))));
+                .thenApplyAsync(news -> Optional.of(Pair.create(news.version(), news.json())), SameThread.INSTANCE)));
     }
 
     /** The answer to a question that is asked repeatedly, with a pause in between. */
     HttpResponse repeated(Duration pause, Supplier<CompletionStage<String>> question) {
         return response(Source.tick(Duration.ZERO, pause, NotUsed.getInstance())
                 .mapMaterializedValue(ticks -> NotUsed.getInstance())
-                .mapAsync(1, tick -> question.get()));
+                .mapAsync(1, tick -> question.get())
+                .map(ByteString::fromString));
     }
 
     /** @param events a line of JSON each */
-    private HttpResponse response(Source<String, NotUsed> events) {
-        Source<ByteString, NotUsed> text = events.map(json -> ByteString.fromString("data: " + json + "\n\n"))
+    private HttpResponse response(Source<ByteString, NotUsed> events) {
+        Source<ByteString, NotUsed> text = events.map(
+                        json -> EVENT_START.concat(json).concat(EVENT_END))
                 .keepAlive(KEEP_ALIVE_INTERVAL, () -> ByteString.fromString(":\n\n"));
         Source<ByteString, ?> limited = Source.fromMaterializer(
                         (materializer, attributes) -> open.incrementAndGet() > MOST ? Source.single(REFUSAL) : text)

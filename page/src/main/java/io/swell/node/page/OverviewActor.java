@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.node.page.view.RowView;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -32,8 +34,11 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
     /** Less than the 8 s after which the page marks its data as old. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-    /** Length of the pause after an answer, in multiples of the time that the answer took. */
-    private static final int PAUSE_PER_WORK = 50;
+    /**
+     * Length of the pause after an answer, in multiples of the time that the answer took. The page may cost 2 % of a processor: half
+     * of that is for these answers, half for sending them and for the small charts.
+     */
+    private static final int PAUSE_PER_WORK = 100;
 
     /** Everything it accepts. */
     sealed interface Command {}
@@ -55,7 +60,7 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
      * @param json an object with {@code header}, the {@code rows} that changed, and whether these are {@code all} there
      *     are
      */
-    record News(long version, String json) {}
+    record News(long version, ByteString json) {}
 
     private record Row(RowView view, String json, long version) {}
 
@@ -135,7 +140,8 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
         } else if (latest != null) {
             header = json(latest.header().away(reason(fetched.failure())));
         }
-        waiting.forEach(asked -> asked.replyTo().tell(news(asked.since())));
+        Map<Long, News> bySince = new HashMap<>();
+        waiting.forEach(asked -> asked.replyTo().tell(bySince.computeIfAbsent(asked.since(), this::news)));
         waiting.clear();
         Duration work = Duration.ofNanos(nanoTime.getAsLong() - fetched.startNanos());
         timers.startSingleTimer(Due.INSTANCE, Due.INSTANCE, overview == null ? SHORTEST_PAUSE : pauseAfter(work));
@@ -168,13 +174,14 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
 
     private News news(long since) {
         boolean isWhole = since < wholeVersion || since == 0 || since > version;
-        List<String> changed = rows.values().stream()
-                .filter(row -> isWhole || row.version() > since)
-                .map(Row::json)
-                .toList();
-        return new News(
-                version,
-                "{\"all\":" + isWhole + ",\"header\":" + header + ",\"rows\":[" + String.join(",", changed) + "]}");
+        StringJoiner json =
+                new StringJoiner(",", "{\"all\":" + isWhole + ",\"header\":" + header + ",\"rows\":[", "]}");
+        for (Row row : rows.values()) {
+            if (isWhole || row.version() > since) {
+                json.add(row.json());
+            }
+        }
+        return new News(version, ByteString.fromString(json.toString()));
     }
 
     private static String reason(@Nullable Throwable failure) {

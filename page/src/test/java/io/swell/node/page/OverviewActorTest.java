@@ -82,12 +82,20 @@ class OverviewActorTest {
         News first = ask(0, overview(row("a", 1), row("b", 1)));
         News second = ask(first.version(), overview(row("a", 1), row("b", 2)));
 
-        assertThat(first.json()).contains("\"all\":true").contains("\"a\"").contains("\"b\"");
-        assertThat(second.json()).contains("\"all\":false").contains("\"b\"").doesNotContain("\"a\"");
-        assertThat(ask(first.version(), overview(row("a", 1), row("b", 2))).json())
+        assertThat(first.json().utf8String())
+                .contains("\"all\":true")
+                .contains("\"a\"")
+                .contains("\"b\"");
+        assertThat(second.json().utf8String())
+                .contains("\"all\":false")
+                .contains("\"b\"")
+                .doesNotContain("\"a\"");
+        assertThat(ask(first.version(), overview(row("a", 1), row("b", 2)))
+                        .json()
+                        .utf8String())
                 .as("a viewer that missed an update gets its changes with the next")
                 .contains("\"b\"");
-        assertThat(ask(second.version(), overview(row("b", 2))).json())
+        assertThat(ask(second.version(), overview(row("b", 2))).json().utf8String())
                 .as("a deployment was removed")
                 .contains("\"all\":true");
     }
@@ -109,6 +117,6 @@ class OverviewActorTest {
         time.timePasses(Duration.ofSeconds(1));
         question().completeExceptionally(new TimeoutException("nobody answered"));
 
-        assertThat(viewer.receiveMessage().json()).contains("\"at\":1,\"away\":\"nobody answered\"");
+        assertThat(viewer.receiveMessage().json().utf8String()).contains("\"at\":1,\"away\":\"nobody answered\"");
     }
 }
