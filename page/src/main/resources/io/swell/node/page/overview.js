@@ -96,7 +96,7 @@ export function overview() {
   let filter = "All";
   let sortedMillis = 0;
   let pastMillis = 0;
-  let pastSeconds = 3600;
+  let stepMillis = 60_000;
 
   const numbers = band();
   const search = h("input", {
@@ -211,15 +211,18 @@ export function overview() {
 
   /** Requests the history of the visible rows, once per step. */
   async function drawPast() {
+    if (Date.now() - pastMillis < stepMillis || document.hidden) {
+      return;
+    }
     const names = [...rows.values()].filter((line) => line.isNear && !line.element.hidden).map((line) => line.row.name);
-    if (names.length === 0 || Date.now() - pastMillis < (pastSeconds / 60) * 1000 || document.hidden) {
+    if (names.length === 0) {
       return;
     }
     pastMillis = Date.now();
     try {
       const past = await ask("/page/past?names=" + names.slice(0, MOST_PASTS).join(","));
       if (past.lines.length > 0) {
-        pastSeconds = past.seconds;
+        stepMillis = (past.seconds * 1000) / past.lines[0].load.length;
         say(heads[1], "Load, last " + (past.seconds >= 3600 ? "hour" : duration(past.seconds)));
       }
       for (const line of past.lines) {
