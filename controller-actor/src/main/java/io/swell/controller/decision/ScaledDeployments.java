@@ -28,7 +28,7 @@ final class ScaledDeployments {
     /** Null for ordinals of deployments that do not exist. */
     private final List<@Nullable Scaled> byOrdinal = new ArrayList<>();
 
-    /** Deployments that are declared alike share their rules, which then stay in the processor's cache. */
+    /** Deployments that are declared alike share their rules, to save memory. */
     private final Map<Declared, DecisionRules> sharedRules = new HashMap<>();
 
     private final Queue<Scaled> dirty = new ArrayDeque<>();

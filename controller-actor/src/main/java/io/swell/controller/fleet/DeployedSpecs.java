@@ -46,6 +46,8 @@ public final class DeployedSpecs {
         tried.remove(config.id());
         if (isNew) {
             inOrder = configs.keySet().stream().sorted().toList();
+        } else {
+            forgetShared();
         }
     }
 
@@ -54,6 +56,13 @@ public final class DeployedSpecs {
         applied.remove(deployment);
         tried.remove(deployment);
         inOrder = configs.keySet().stream().sorted().toList();
+        forgetShared();
+    }
+
+    /** Values that no deployment uses any more would otherwise pile up. */
+    private void forgetShared() {
+        templates.clear();
+        limits.clear();
     }
 
     /** An applied configuration is on trial, and does not count yet; null if there is none that can be read. */
