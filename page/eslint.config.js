@@ -3,7 +3,7 @@ import js from "@eslint/js";
 const html = "Make elements with h() of dom.js: what comes from users must stay text.";
 
 export default [
-  { ignores: ["types/**"] },
+  { ignores: ["types/**", "target/**"] },
   js.configs.recommended,
   {
     files: ["**/*.js"],
