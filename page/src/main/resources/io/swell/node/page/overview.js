@@ -46,6 +46,9 @@ const SORT_MILLIS = 5000;
 /** Rows that may fit into a window. */
 const FIRST = 25;
 
+/** Rows in one element. After a change the browser lays out and paints the rows of that group, not thousands. */
+const GROUP = 50;
+
 /** Distance from the window up to which rows are drawn, so that none appears empty while the user scrolls. */
 const NEAR_PIXELS = 400;
 
@@ -115,7 +118,7 @@ export function overview() {
       ? h("button", { role: "columnheader", class: column.key + (column.right ? " right" : ""), onclick: () => sort(column.key) }, column.name)
       : h("span", { role: "columnheader", class: column.key }, column.name),
   );
-  const body = h("div", { role: "rowgroup" });
+  const body = h("div");
   const nothing = h("p", { class: "nothing", hidden: true });
   const element = h(
     "div",
@@ -131,7 +134,7 @@ export function overview() {
     ),
   );
 
-  const timer = setInterval(drawPast, 500);
+  const timer = setInterval(() => pastMillis === 0 && void drawPast(), 500); // for rows that came near the window
   addEventListener("scroll", drawNear, { passive: true });
   addEventListener("resize", drawNear);
 
@@ -170,18 +173,15 @@ export function overview() {
       const b = value(other.row);
       return a < b ? -1 : a > b ? 1 : one.row.name < other.row.name ? -1 : 1;
     });
-    let next = body.firstElementChild;
     let shown = 0;
-    for (const line of order) {
-      const { row, element } = line;
+    for (const { row, element } of order) {
       const isShown = FILTERS[filter](row) && row.name.includes(wanted);
       element.hidden = !isShown;
       shown += isShown ? 1 : 0;
-      if (next === element) {
-        next = next.nextElementSibling;
-      } else {
-        body.insertBefore(element, next);
-      }
+    }
+    for (let first = 0; first < order.length; first += GROUP) {
+      const group = body.children[first / GROUP] ?? body.appendChild(h("div", { role: "rowgroup" }));
+      putFirst(group, order.slice(first, first + GROUP).map((line) => line.element));
     }
     nothing.hidden = shown > 0;
     say(nothing, rows.size === 0 ? "Nothing is deployed." : "No deployment matches.");
@@ -209,7 +209,7 @@ export function overview() {
     }
   }
 
-  /** Requests the history of the visible rows, once per step. */
+  /** Requests the history of the visible rows, at most once per step. */
   async function drawPast() {
     if (Date.now() - pastMillis < stepMillis || document.hidden) {
       return;
@@ -296,9 +296,7 @@ export function overview() {
     if (mayMove || (sortedBy !== "attention" && Date.now() - sortedMillis > SORT_MILLIS)) {
       arrange();
     }
-    if (pastMillis === 0) {
-      void drawPast();
-    }
+    void drawPast();
   }
 
   return {
@@ -312,6 +310,23 @@ export function overview() {
       removeEventListener("resize", drawNear);
     },
   };
+}
+
+/**
+ * Makes these the first children, and moves only those that are not in their place.
+ *
+ * @param {Element} parent
+ * @param {Element[]} children
+ */
+function putFirst(parent, children) {
+  let next = parent.firstElementChild;
+  for (const child of children) {
+    if (next === child) {
+      next = next.nextElementSibling;
+    } else {
+      parent.insertBefore(child, next);
+    }
+  }
 }
 
 /**
