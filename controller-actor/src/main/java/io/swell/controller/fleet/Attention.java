@@ -24,7 +24,6 @@ final class Attention {
 
     private record Due(long atMicros, DeploymentId deployment) {}
 
-    private final Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
     private final Queue<DeploymentId> order = new ArrayDeque<>();
     private final Set<DeploymentId> touched = new HashSet<>();
     private final Set<DeploymentId> unplaced = new LinkedHashSet<>();
@@ -33,6 +32,7 @@ final class Attention {
             new TreeSet<>(Comparator.comparingLong(Due::atMicros).thenComparing(Due::deployment));
     private Set<DeploymentId> routingChanges = new LinkedHashSet<>();
     private Set<Question> questions = new LinkedHashSet<>();
+    private Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
 
     void touch(DeploymentId deployment) {
         if (touched.add(deployment)) {
@@ -125,8 +125,8 @@ final class Attention {
     }
 
     Map<DeploymentId, List<Duration>> takeColdStarts() {
-        Map<DeploymentId, List<Duration>> taken = Map.copyOf(coldStarts);
-        coldStarts.clear();
+        Map<DeploymentId, List<Duration>> taken = coldStarts;
+        coldStarts = new HashMap<>();
         return taken;
     }
 }

@@ -62,7 +62,7 @@ public final class SavedTexts {
     private final Set<String> ownIntervals = new HashSet<>();
 
     private final Map<DeploymentId, GrantedTarget> ownTargets = new HashMap<>();
-    private final Map<DeploymentId, Change> unwrittenTargets = new HashMap<>();
+    private Map<DeploymentId, Change> unwrittenTargets = new HashMap<>();
 
     /**
      * A change of one entry. The replicator carries it out on its own thread.
@@ -193,10 +193,13 @@ public final class SavedTexts {
 
     /** Saves the targets of this turn: one update for each changed shard. */
     public void writeTargets() {
+        if (unwrittenTargets.isEmpty()) {
+            return;
+        }
         unwrittenTargets.values().stream()
                 .collect(Collectors.groupingBy(change -> Kind.TARGET.shard(change.name())))
                 .forEach((shard, changes) -> data.replicator().tell(update(changes, TO_MAJORITY, system.ignoreRef())));
-        unwrittenTargets.clear();
+        unwrittenTargets = new HashMap<>(); // a stream reads the whole table, which the first turn makes large
     }
 
     /**
