@@ -56,8 +56,9 @@ final class WindowBuckets {
         return 2 * ((oldest + bucket) & (CAPACITY - 1));
     }
 
+    /** The first condition lets the compiler leave the second out of a loop over all buckets. */
     private long get(int cell) {
-        return cells[cell] == LARGE ? large[cell] : cells[cell];
+        return largeValues > 0 && cells[cell] == LARGE ? large[cell] : cells[cell];
     }
 
     private void set(int cell, long value) {
