@@ -251,7 +251,8 @@ final class Decider {
                 rules.bounds().scheduleOf(reason, target < before),
                 "",
                 queue);
-        Memory continued = new Memory(target, next, memory.recentPeak());
+        boolean isSame = target == before && next.equals(memory.delay());
+        Memory continued = isSame ? memory : new Memory(target, next, memory.recentPeak());
         return new Outcome(
                 new Decision(before, target, reason, basis, null), continued, dueMicros(reason, target != before));
     }
