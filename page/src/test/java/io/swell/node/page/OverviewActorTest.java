@@ -115,8 +115,9 @@ class OverviewActorTest {
         News first = ask(0, overview(row("a", 1)));
         actor.tell(new GetNews(first.version(), viewer.getRef()));
         time.timePasses(Duration.ofSeconds(1));
-        question().completeExceptionally(new TimeoutException("nobody answered"));
+        question().completeExceptionally(new TimeoutException("the controller did not answer"));
 
-        assertThat(viewer.receiveMessage().json().utf8String()).contains("\"at\":1,\"away\":\"nobody answered\"");
+        assertThat(viewer.receiveMessage().json().utf8String())
+                .contains("\"at\":1,\"away\":\"the controller did not answer\"");
     }
 }
