@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.InternalClusterAction.CompatibleConfig;
 import akka.cluster.InternalClusterAction.InitJoin;
 import akka.cluster.InternalClusterAction.InitJoinAck;
@@ -12,6 +14,7 @@ import akka.cluster.JoinConfigCompatChecker;
 import akka.cluster.Valid;
 import akka.cluster.protobuf.msg.ClusterMessages;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.GetCurrentState;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
@@ -23,6 +26,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -88,8 +92,14 @@ class JoinMessageSerializerTest {
                 NodeMain.withDefaults(ConfigFactory.parseString(
                         "akka { remote.artery.canonical.port = 0, coordinated-shutdown.exit-jvm = off }")));
         try {
+            // The actor that answers creates the downing provider when it starts, and later sends the two messages.
+            Cluster cluster = Cluster.get(node.system());
+            TestProbe<CurrentClusterState> started = node.createTestProbe();
+            cluster.subscriptions().tell(new GetCurrentState(started.getRef()));
+            started.receiveMessage(Duration.ofSeconds(30));
+
             Serialization serialization = SerializationExtension.get(node.system());
-            Address address = Cluster.get(node.system()).selfMember().address();
+            Address address = cluster.selfMember().address();
             byte[] joins = serialization.serialize(new InitJoin(SENT)).get();
             byte[] admits = serialization
                     .serialize(new InitJoinAck(address, new CompatibleConfig(SENT)))
