@@ -25,15 +25,12 @@ import com.typesafe.config.Config;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.SavedState;
 import io.swell.node.membership.Founding.Contact;
+import io.swell.node.membership.OtherClusters.Side;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.SeedCommand;
 import io.swell.shared.protocol.SeedCommand.AskCluster;
 import io.swell.shared.protocol.SeedCommand.TellCluster;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,8 +49,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps nodes with the same seed nodes in one cluster. While this node is in none, it forms one when {@link Founding} permits
- * it. Once it is in one, it looks for seed nodes in another one, with a controller that does not know of this one: the nodes
- * of the younger cluster end, and join the other when they are restarted.
+ * it. Once it is in one, it asks the seed nodes outside it for their cluster, and ends if {@link OtherClusters} says so.
  *
  * <p>In an Akka cluster without {@link SwellDowningProvider}, which is not Swell's own, the first seed node follows Akka's rule,
  * and two clusters only cause a warning.
@@ -64,13 +59,11 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(SeedNodes.class);
     static final String NAME = "swell-seed-nodes";
     private static final Duration WHILE_JOINING = Duration.ofSeconds(1);
-    private static final int CONNECT_MILLIS = 1_000;
 
     /** A node that has not answered for so long is silent. */
     private static final long ANSWER_HOLDS_MILLIS = 5_000;
 
     private static final long REPORT_WAITING_MILLIS = 10_000;
-    private static final long BETWEEN_REPORTS_MILLIS = Duration.ofMinutes(10).toMillis();
 
     /** After so many questions without an answer, the members that knew when the cluster was formed have ended. */
     private static final int QUESTIONS_ABOUT_AGE = 10;
@@ -90,14 +83,12 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private final Set<Address> formerVoters;
     private final Founding<Address> founding;
     private final Map<String, Answer> answers = new HashMap<>();
-    private final Sightings<ProcessId> inOtherClusters;
+    private final OtherClusters otherClusters;
 
     private Set<Address> savedVoters;
     private long founded = ClusterAge.NOT_KNOWN;
     private int questionsAboutAge;
     private long waitsSinceMillis = nowMillis();
-    private long nextReportMillis = Long.MIN_VALUE;
-    private boolean isGivingUp;
 
     /**
      * What this actor depends on.
@@ -168,7 +159,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         this.selfAddress = selfMember.address();
         this.self =
                 ProcessId.of(selfAddress.toString(), selfMember.uniqueAddress().longUid());
-        this.inOtherClusters = new Sightings<>(settings.certain());
+        this.otherClusters = new OtherClusters(settings.certain(), settings.isSwells());
         this.savedVoters = settings.voters().map(VotersFile::read).orElse(Set.of());
         this.formerVoters = new HashSet<>(savedVoters);
         this.founding = new Founding<>(settings.seeds(), selfAddress, formerVoters, settings.patience());
@@ -218,8 +209,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
             learnAge();
         }
         boolean isSettled = isMember && founded != ClusterAge.NOT_KNOWN;
-        Duration next =
-                inOtherClusters.areAny(nowMillis()) ? settings.asMember().dividedBy(3) : settings.asMember();
+        Duration next = otherClusters.areAny(nowMillis()) ? settings.asMember().dividedBy(3) : settings.asMember();
         timers.startSingleTimer(Check.NOW, isSettled ? next : WHILE_JOINING);
 
         Set<Address> missing = new HashSet<>(settings.seeds());
@@ -229,34 +219,9 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         missing.remove(selfAddress);
         memberStream().forEach(member -> missing.remove(member.address()));
         if (!missing.isEmpty()) {
-            getContext().pipeToSelf(connect(missing), (contacts, failure) -> new Connected(contacts));
+            getContext().pipeToSelf(Contacts.probe(missing, blocking), (contacts, failure) -> new Connected(contacts));
         }
         return this;
-    }
-
-    /** Only opens a connection: for a message to a node that does not run, Akka would log each attempt to connect. */
-    private CompletableFuture<Map<Address, Contact>> connect(Set<Address> candidates) {
-        Map<Address, CompletableFuture<Contact>> attempts = candidates.stream()
-                .collect(Collectors.toMap(
-                        node -> node, node -> CompletableFuture.supplyAsync(() -> connect(node), blocking)));
-        return CompletableFuture.allOf(attempts.values().toArray(CompletableFuture[]::new))
-                .thenApply(all -> attempts.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, attempt -> attempt.getValue().join())));
-    }
-
-    private static Contact connect(Address node) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(
-                            node.getHost().orElseThrow(), node.getPort().orElseThrow()),
-                    CONNECT_MILLIS);
-            return Contact.SILENT;
-        } catch (ConnectException refused) {
-            return Contact.ENDED;
-        } catch (IOException e) {
-            return Contact.UNREACHABLE;
-        }
     }
 
     private Behavior<SeedCommand> onConnected(Connected message) {
@@ -326,54 +291,24 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
             answers.put(other.address(), new Answer(itsMembers, nowMillis()));
         }
         if (itsMembers == 0 || members() == 0 || isMember(other)) {
-            inOtherClusters.end(other);
+            otherClusters.remove(other);
             if (itsMembers > 0 && isMember(other) && founded == ClusterAge.NOT_KNOWN) {
                 founded = itsFounded;
             }
             return this;
         }
-        long now = nowMillis();
-        if (inOtherClusters.isCertain(other, now)) {
-            if (settings.isSwells() && ClusterAge.givesUp(founded, itsFounded)) {
-                giveUp(other, itsMembers);
-            } else if (now >= nextReportMillis) {
-                nextReportMillis = now + BETWEEN_REPORTS_MILLIS;
-                report(other, itsMembers, itsFounded);
-            }
+        if (otherClusters.givesUpFor(
+                other, new Side(itsMembers, itsFounded), new Side(members(), founded), nowMillis())) {
+            giveUp();
         }
         return this;
     }
 
-    private void giveUp(ProcessId other, int itsMembers) {
-        if (isGivingUp) {
-            return;
-        }
-        isGivingUp = true;
-        LOG.warn(
-                "Two clusters where one should be: this node's is the younger one, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
-                other.address(),
-                itsMembers,
-                members());
+    private void giveUp() {
         // The next start must not take this cluster for the only one.
         settings.voters().ifPresent(file -> file.write(settings.seeds()));
         SavedState.discard(getContext().getSystem());
         CoordinatedShutdown.get(getContext().getSystem()).runAll(new OlderClusterRuns());
-    }
-
-    private void report(ProcessId other, int itsMembers, long itsFounded) {
-        if (settings.isSwells() && ClusterAge.givesUp(itsFounded, founded)) {
-            LOG.info(
-                    "Two clusters where one should be: the nodes of the other, younger one end and join this one. otherNode={} itsMembers={} membersHere={}",
-                    other.address(),
-                    itsMembers,
-                    members());
-            return;
-        }
-        LOG.warn(
-                "Two clusters where one should be, each with a controller of its own. Restart the nodes of the smaller one, with the same akka.cluster.seed-nodes on all nodes. otherNode={} itsMembers={} membersHere={}",
-                other.address(),
-                itsMembers,
-                members());
     }
 
     private void learnAge() {
@@ -391,7 +326,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     }
 
     private Behavior<SeedCommand> onMembersChanged() {
-        if (members() == 0 || isGivingUp) {
+        if (members() == 0 || otherClusters.hasGivenUp()) {
             return this;
         }
         List<Member> voters = memberStream()

@@ -1,0 +1,49 @@
+package io.swell.node.membership;
+
+import akka.actor.Address;
+import io.swell.node.membership.Founding.Contact;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether nodes run, by opening a connection to each. For a message to a node that does not run, Akka would
+ * log each attempt to connect.
+ */
+final class Contacts {
+
+    private static final int CONNECT_MILLIS = 1_000;
+
+    private Contacts() {}
+
+    /** Tries all at once. A node that accepts the connection is {@link Contact#SILENT}. */
+    static CompletableFuture<Map<Address, Contact>> probe(Set<Address> nodes, Executor blocking) {
+        Map<Address, CompletableFuture<Contact>> attempts = nodes.stream()
+                .collect(Collectors.toMap(
+                        node -> node, node -> CompletableFuture.supplyAsync(() -> connect(node), blocking)));
+        return CompletableFuture.allOf(attempts.values().toArray(CompletableFuture[]::new))
+                .thenApply(all -> attempts.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, attempt -> attempt.getValue().join())));
+    }
+
+    private static Contact connect(Address node) {
+        try (Socket socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(
+                            node.getHost().orElseThrow(), node.getPort().orElseThrow()),
+                    CONNECT_MILLIS);
+            return Contact.SILENT;
+        } catch (ConnectException refused) {
+            return Contact.ENDED;
+        } catch (IOException e) {
+            return Contact.UNREACHABLE;
+        }
+    }
+}

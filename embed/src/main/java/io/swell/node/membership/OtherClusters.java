@@ -1,0 +1,86 @@
+package io.swell.node.membership;
+
+import io.swell.shared.id.ProcessId;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides what a member does about nodes that have the same seed nodes and are in another cluster: it gives up if its own
+ * cluster is the {@linkplain ClusterAge younger one}, and otherwise logs that there are two.
+ */
+final class OtherClusters {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OtherClusters.class);
+    private static final long BETWEEN_REPORTS_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    /**
+     * A cluster, as one of its nodes describes it.
+     *
+     * @param founded see {@link ClusterAge}
+     */
+    record Side(int members, long founded) {}
+
+    private final Sightings<ProcessId> sightings;
+    private final boolean youngerGivesUp;
+    private long nextReportMillis = Long.MIN_VALUE;
+    private boolean hasGivenUp;
+
+    /**
+     * @param certain how long a node must have been {@linkplain Sightings seen} in another cluster
+     * @param youngerGivesUp false in a cluster that is not Swell's own
+     */
+    OtherClusters(Duration certain, boolean youngerGivesUp) {
+        this.sightings = new Sightings<>(certain);
+        this.youngerGivesUp = youngerGivesUp;
+    }
+
+    /** Notes that a node is in another cluster. Returns whether this node must end now, which is true at most once. */
+    boolean givesUpFor(ProcessId other, Side there, Side here, long nowMillis) {
+        if (!sightings.isCertain(other, nowMillis) || hasGivenUp) {
+            return false;
+        }
+        if (youngerGivesUp && ClusterAge.givesUp(here.founded(), there.founded())) {
+            hasGivenUp = true;
+            LOG.warn(
+                    "Two clusters where one should be: this node's is the younger one, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
+                    other.address(),
+                    there.members(),
+                    here.members());
+        } else if (nowMillis >= nextReportMillis) {
+            nextReportMillis = nowMillis + BETWEEN_REPORTS_MILLIS;
+            report(other, there, here);
+        }
+        return hasGivenUp;
+    }
+
+    /** The node is in this cluster, or in none. */
+    void remove(ProcessId node) {
+        sightings.end(node);
+    }
+
+    /** Whether a node was seen in another cluster lately. */
+    boolean areAny(long nowMillis) {
+        return sightings.areAny(nowMillis);
+    }
+
+    boolean hasGivenUp() {
+        return hasGivenUp;
+    }
+
+    private void report(ProcessId other, Side there, Side here) {
+        if (youngerGivesUp && ClusterAge.givesUp(there.founded(), here.founded())) {
+            LOG.info(
+                    "Two clusters where one should be: the nodes of the other, younger one end and join this one. otherNode={} itsMembers={} membersHere={}",
+                    other.address(),
+                    there.members(),
+                    here.members());
+            return;
+        }
+        LOG.warn(
+                "Two clusters where one should be, each with a controller of its own. Restart the nodes of the smaller one, with the same akka.cluster.seed-nodes on all nodes. otherNode={} itsMembers={} membersHere={}",
+                other.address(),
+                there.members(),
+                here.members());
+    }
+}
