@@ -1,111 +1,109 @@
 package io.swell.controller.decision;
 
-import java.util.PriorityQueue;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of times at which deployments are due though nothing happens. If a deployment becomes due later, its entry
- * stays and is corrected when its time comes: a deployment that is decided a thousand times before it is due is moved
- * once. If it becomes due earlier, it gets a new entry, and the outdated one is removed with others, once there are as many
- * as valid ones.
+ * A queue of times at which deployments are due though nothing happens. Deployments that are decided in one turn are
+ * mostly due again together, so each time has a linked list of them, and the few times are sorted instead of the many
+ * deployments.
  */
 final class DueDeployments<T> {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Below this size, outdated entries are not worth removing. */
-    private static final int SMALL = 64;
+    /** Has no empty groups. */
+    private final NavigableMap<Long, Group<T>> byTime = new TreeMap<>();
 
-    private final PriorityQueue<Entry<T>> queue = new PriorityQueue<>();
-    private int mostEntries = SMALL;
-
-    /** The due time of one owner. */
+    /** The place of one owner in the queue. */
     static final class Slot<T> {
         private final T owner;
-        private long dueMicros = NEVER;
-        /** Its valid entry in the queue, never later than {@code dueMicros}; null if it has none. */
-        private @Nullable Entry<T> queued;
+        /** Null while it is never due. */
+        private @Nullable Group<T> group;
+
+        private @Nullable Slot<T> previous;
+        private @Nullable Slot<T> next;
 
         Slot(T owner) {
             this.owner = owner;
         }
     }
 
-    private static final class Entry<T> implements Comparable<Entry<T>> {
+    /** The slots that are due at one time, in the order in which they were scheduled. */
+    private static final class Group<T> {
         private final long atMicros;
-        private final Slot<T> slot;
+        private @Nullable Slot<T> first;
+        private @Nullable Slot<T> last;
 
-        Entry(Slot<T> slot) {
-            this.atMicros = slot.dueMicros;
-            this.slot = slot;
+        Group(long atMicros) {
+            this.atMicros = atMicros;
         }
 
-        boolean isOutdated() {
-            return this != slot.queued;
+        void add(Slot<T> slot) {
+            slot.group = this;
+            slot.previous = last;
+            if (last == null) {
+                first = slot;
+            } else {
+                last.next = slot;
+            }
+            last = slot;
         }
 
-        @Override
-        public int compareTo(Entry<T> other) {
-            return Long.compare(atMicros, other.atMicros);
+        void remove(Slot<T> slot) {
+            if (slot.previous == null) {
+                first = slot.next;
+            } else {
+                slot.previous.next = slot.next;
+            }
+            if (slot.next == null) {
+                last = slot.previous;
+            } else {
+                slot.next.previous = slot.previous;
+            }
+            slot.group = null;
+            slot.previous = null;
+            slot.next = null;
         }
     }
 
     /** @param atMicros replaces the earlier time; {@link #NEVER} for none */
     void schedule(Slot<T> slot, long atMicros) {
-        slot.dueMicros = atMicros;
-        if (slot.queued == null || atMicros < slot.queued.atMicros) {
-            enqueue(slot);
+        Group<T> before = slot.group;
+        if (before != null) {
+            before.remove(slot);
+            if (before.first == null) {
+                byTime.remove(before.atMicros);
+            }
+        }
+        if (atMicros != NEVER) {
+            byTime.computeIfAbsent(atMicros, Group::new).add(slot);
         }
     }
 
     /** Passes on each owner that is due, and clears its due time. */
     void takeDue(long nowMicros, Consumer<T> each) {
-        while (!queue.isEmpty() && queue.element().atMicros <= nowMicros) {
-            Entry<T> next = queue.remove();
-            Slot<T> slot = next.slot;
-            boolean isDue = slot.dueMicros <= nowMicros;
-            if (isDue) {
-                slot.dueMicros = NEVER;
-            }
-            requeue(next);
-            if (isDue) {
-                each.accept(slot.owner);
-            }
+        for (Slot<T> slot = firstDue(nowMicros); slot != null; slot = firstDue(nowMicros)) {
+            schedule(slot, NEVER);
+            each.accept(slot.owner);
         }
+    }
+
+    private @Nullable Slot<T> firstDue(long nowMicros) {
+        return byTime.isEmpty() || byTime.firstKey() > nowMicros
+                ? null
+                : byTime.firstEntry().getValue().first;
     }
 
     /** The next due time. */
     long nextMicros() {
-        Entry<T> next = queue.peek();
-        while (next != null && next.atMicros != next.slot.dueMicros) {
-            requeue(queue.remove());
-            next = queue.peek();
-        }
-        return next == null ? NEVER : next.atMicros;
+        return byTime.isEmpty() ? NEVER : byTime.firstKey();
     }
 
-    /** Number of entries, outdated ones included. */
+    /** Number of different due times. */
     int size() {
-        return queue.size();
-    }
-
-    /** After an entry was removed: adds another one if the owner has a later due time. */
-    private void requeue(Entry<T> removed) {
-        if (!removed.isOutdated()) {
-            removed.slot.queued = null;
-            enqueue(removed.slot);
-        }
-    }
-
-    private void enqueue(Slot<T> slot) {
-        if (slot.dueMicros != NEVER) {
-            slot.queued = new Entry<>(slot);
-            queue.add(slot.queued);
-            if (queue.size() > mostEntries) {
-                queue.removeIf(Entry::isOutdated);
-                mostEntries = Math.max(SMALL, 2 * queue.size());
-            }
-        }
+        return byTime.size();
     }
 }

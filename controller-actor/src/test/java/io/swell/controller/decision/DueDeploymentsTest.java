@@ -43,7 +43,7 @@ class DueDeploymentsTest {
         }
         times.schedule(echo, 1_000_000);
 
-        assertThat(times.size()).isLessThan(100);
+        assertThat(times.size()).isOne();
         assertThat(takenAt(1_000_000)).containsExactly("echo");
     }
 
@@ -54,5 +54,25 @@ class DueDeploymentsTest {
 
         assertThat(takenAt(10)).isEmpty();
         assertThat(times.size()).isZero();
+    }
+
+    @Test
+    void ownersOfOneTimeKeepTheirOrderWhenAnyOfThemIsMoved() {
+        List<String> names = List.of("a", "b", "c", "d");
+        for (String moved : names) {
+            List<DueDeployments.Slot<String>> slots =
+                    names.stream().map(DueDeployments.Slot<String>::new).toList();
+            slots.forEach(slot -> times.schedule(slot, 10));
+
+            times.schedule(slots.get(names.indexOf(moved)), 20);
+            times.schedule(echo, 10);
+
+            List<String> staying = new ArrayList<>(names);
+            staying.remove(moved);
+            staying.add("echo");
+            assertThat(times.size()).isEqualTo(2);
+            assertThat(takenAt(10)).isEqualTo(staying);
+            assertThat(takenAt(20)).containsExactly(moved);
+        }
     }
 }
