@@ -44,10 +44,12 @@ final class Calls implements Bench {
     }
 
     /** Calls of all kinds to the same node, with as many in flight. */
-    private record Group(Kind swell, Kind ask, Kind entity, @Nullable Kind otherVersion) {
+    private record Group(Kind swell, Kind behavior, Kind ask, Kind entity, @Nullable Kind otherVersion) {
 
         List<Kind> kinds() {
-            return otherVersion == null ? List.of(swell, ask, entity) : List.of(swell, ask, entity, otherVersion);
+            return otherVersion == null
+                    ? List.of(swell, behavior, ask, entity)
+                    : List.of(swell, behavior, ask, entity, otherVersion);
         }
     }
 
@@ -67,6 +69,7 @@ final class Calls implements Bench {
                 for (int inFlight : List.of(64, 1)) {
                     groups.add(new Group(
                             new Kind("call", nodes, "swell", to, inFlight),
+                            new Kind("call of a behavior", nodes, "behavior", to, inFlight),
                             new Kind("ask of an actor", nodes, "ask", to, inFlight),
                             new Kind("ask of a sharded entity", nodes, "entity", to, inFlight),
                             others == null

@@ -7,12 +7,14 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.Swell;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.NodeMain;
+import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.timer.SameThread;
@@ -29,7 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Main class of the two nodes of the calls bench, the caller and its peer. Each has a deployment, an actor and a
+ * Main class of the two nodes of the calls bench, the caller and its peer. Each has two deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
  * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out
@@ -46,6 +48,8 @@ public final class CallNode {
             swell.deployments {
               caller { max-ongoing-requests = 1000, replicas = 1 }
               peer { max-ongoing-requests = 1000, replicas = 1 }
+              caller-behavior { max-ongoing-requests = 1000, replicas = 1 }
+              peer-behavior { max-ongoing-requests = 1000, replicas = 1 }
             }
             akka.actor.serialization-bindings { "io.swell.bench.worker.CallNode$Ask" = jackson-cbor }
             """;
@@ -69,10 +73,11 @@ public final class CallNode {
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
         ActorSystem<Void> system = NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION));
         Swell.get(system).registerHandler(node, context -> new Echo());
+        Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
         ActorRef<Ask> unused = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
         for (String called : new String[] {"caller", "peer"}) {
-            DeploymentHandle<Long, Long> handle = Swell.get(system).handle(called, Long.class, Long.class);
-            callable.put("swell " + called, number -> handle.call(number, TIMEOUT));
+            callable.put("swell " + called, deployment(system, called));
+            callable.put("behavior " + called, deployment(system, called + "-behavior"));
             ActorRef<Ask> actor = ActorRefResolver.get(system)
                     .resolveActorRef(
                             BenchNode.address(called.equals("caller") ? callerPort : peerPort) + "/system/" + ACTOR);
@@ -92,6 +97,18 @@ public final class CallNode {
                 Integer.parseInt(arguments[2]),
                 Boolean.parseBoolean(arguments[3]));
         new ChildCommands().on("call", node::call).serve();
+    }
+
+    private static LongFunction<CompletionStage<Long>> deployment(ActorSystem<?> system, String name) {
+        DeploymentHandle<Long, Long> handle = Swell.get(system).handle(name, Long.class, Long.class);
+        return number -> handle.call(number, TIMEOUT);
+    }
+
+    private static Behavior<BehaviorRequest<Long, Long>> echoHandler() {
+        return Behaviors.receiveMessage(asked -> {
+            asked.replyTo().tell(StatusReply.success(asked.request()));
+            return Behaviors.same();
+        });
     }
 
     static Behavior<Ask> echo() {
