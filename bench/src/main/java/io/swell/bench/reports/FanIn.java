@@ -102,11 +102,15 @@ public final class FanIn implements Bench {
         return cases;
     }
 
-    /** The long {@code report-expiry} keeps processes that the bench pauses from counting as missing. */
+    /**
+     * The long {@code report-expiry} keeps processes that the bench pauses from counting as missing. The controller
+     * decides twice a second until a {@code look-back-period} after the last change; that must end before an off block,
+     * or the cost of decisions would be subtracted.
+     */
     private static String configuration() {
         return BenchNode.QUIET + TimedReports.CONFIGURATION + "swell.controller.report-expiry = 1h\n"
                 + "swell.deployment-defaults.autoscaling { min-replicas = 0, max-replicas = 10,"
-                + " target-ongoing-requests = 50, downscale-delay = 60s }\n"
+                + " target-ongoing-requests = 50, look-back-period = 6s, downscale-delay = 60s }\n"
                 + BenchNode.deployments(FanInCase.HANDLES);
     }
 
