@@ -17,7 +17,6 @@ import io.swell.node.NodeMain;
 import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.shared.timer.SameThread;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -136,7 +135,7 @@ public final class CallNode {
                 }
                 free.release();
             };
-            called.apply(calls).whenCompleteAsync(ended, SameThread.INSTANCE);
+            called.apply(calls).whenCompleteAsync(ended, Runnable::run); // older versions have no SameThread
         }
         free.acquireUninterruptibly(inFlight);
         return Map.of("calls", calls, "failed", failed.sum());
