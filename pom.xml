@@ -24,11 +24,11 @@
     <module>embed</module>
     <module>testkit</module>
     <module>page</module>
-    <module>prometheus</module>
-    <module>workers/postgres</module>
-    <module>workers/redis</module>
-    <module>workers/kafka</module>
-    <module>workers/sharding</module>
+    <module>integrations/prometheus</module>
+    <module>integrations/postgres</module>
+    <module>integrations/redis</module>
+    <module>integrations/kafka</module>
+    <module>integrations/sharding</module>
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>

@@ -27,7 +27,7 @@ public final class RenamedCopy {
     private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/(adr/.*|pekko\\.md|performance\\.md)");
 
     /** Modules that the copy lacks: this one, and one that needs a command which Pekko 1.x does not have. */
-    private static final List<String> NOT_PORTED = List.of("pekko", "workers/sharding");
+    private static final List<String> NOT_PORTED = List.of("pekko", "integrations/sharding");
 
     /** Files below it are appended to those with the same path in the copy. */
     private static final String ADDED = "pekko/added/";

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
  */
 class MetricsPartTest {
 
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("..", "..");
     /** Prometheus adds them to all metrics of a node. */
     private static final Set<String> CLUSTER_LABELS = Set.of("cluster", "namespace", "job");
 

@@ -5,6 +5,7 @@
     <groupId>io.swell</groupId>
     <artifactId>swell-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
   </parent>
   <artifactId>swell-prometheus</artifactId>
   <name>Swell for Prometheus</name>
