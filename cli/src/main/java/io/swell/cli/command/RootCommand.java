@@ -36,7 +36,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             DoctorCommand.class,
             DecideCommand.class,
             SimulateCommand.class,
-            PrepareCommand.class
+            PrepareCommand.class,
+            ClasspathCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:failed", "2:bad input, nothing was started"})

@@ -151,8 +151,26 @@ class LauncherTest {
                         "--config",
                         "a file.conf",
                         "columns=none stderr=no");
-        assertThat(said[3]).startsWith(root + "/node/target/app/build.").endsWith("/*");
+        assertThat(said[3]).startsWith(root + "/cli/target/app/build.").endsWith("/*");
         assertThat(folder.resolve(said[3].replace("/*", "/akka-actor-1.jar"))).exists();
+    }
+
+    @Test
+    void classpathPrintsOneLineThatStaysValidAfterTheNextBuild() throws Exception {
+        Ended ended = swell("classpath");
+        makeNewer("pom.xml");
+        swell("check");
+
+        assertThat(ended.out()).isEqualTo(root + "/cli/target/app/current/*\n");
+        assertThat(builds()).isEqualTo(2);
+        assertThat(root.resolve("cli/target/app/current/akka-actor-1.jar")).exists();
+    }
+
+    @Test
+    void classpathOfAnArchiveIsItsFolderOfLibraries() throws Exception {
+        Files.delete(root.resolve("pom.xml"));
+
+        assertThat(swell("classpath")).isEqualTo(new Ended(0, root + "/lib/*\n", ""));
     }
 
     @Test
@@ -185,7 +203,7 @@ class LauncherTest {
     @Test
     void buildsAndRemovesUnusedBuildsWithTheToolsOfMacOs() throws Exception {
         Map<String, String> macOs = macOs();
-        Path current = root.resolve("node/target/app/current");
+        Path current = root.resolve("cli/target/app/current");
         makeNewer("pom.xml");
 
         assertThat(end(start(macOs, "check")).code()).isZero();
