@@ -33,10 +33,10 @@ class LateTerminationTest {
         assertThat(LateTermination.problem(
                         NodeMain.withDefaults(ConfigFactory.empty()).getConfig("akka.remote.artery")))
                 .isEmpty();
-        Matcher manual = Pattern.compile("```\\n(akka\\.remote\\.artery \\{.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "calls.md")));
+        Matcher manual = Pattern.compile("\\n(akka\\.remote\\.artery \\{.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("..", "README.md")));
         assertThat(manual.find()).isTrue();
-        Config documented = ConfigFactory.parseString(manual.group(1)).getConfig("akka.remote.artery");
+        Config documented = ConfigFactory.parseString(manual.group(1)).resolve().getConfig("akka.remote.artery");
         assertThat(documented.getStringList("large-message-destinations")).isNotEmpty();
         assertThat(problem(documented.root().render())).isEmpty();
     }
