@@ -4,12 +4,10 @@ import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
 import io.swell.bench.quality.SimulationSpeed;
-import io.swell.bench.reports.Curve;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,15 +18,14 @@ import java.util.Set;
 
 /**
  * Runs one bench and prints its results. Arguments:
- * {@code NAME [--quick] [--json FILE] [--svg FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]}.
+ * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
  */
 public final class BenchMain {
 
-    private static final Set<String> OPTIONS =
-            Set.of("--json", "--svg", "--markdown", "--shared", "--first", "--beside");
+    private static final Set<String> OPTIONS = Set.of("--json", "--markdown", "--shared", "--first", "--beside");
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -69,11 +66,6 @@ public final class BenchMain {
         if (call.file("--json").isPresent()) {
             report.write(call.file("--json").get(), machine, call.quick());
         }
-        if (call.file("--svg").isPresent()) {
-            Files.writeString(
-                    call.file("--svg").get(),
-                    report.picture().orElseThrow(() -> new BenchFailure("only curve supports --svg")));
-        }
         if (call.file("--markdown").isPresent()) {
             report.page()
                     .orElseThrow(() -> new BenchFailure("only decision-quality and drawn-loads support --markdown"))
@@ -82,7 +74,7 @@ public final class BenchMain {
     }
 
     private static int usage() {
-        System.err.println("usage: bench/run NAME [--quick] [--json FILE] [--svg FILE] [--markdown FILE]"
+        System.err.println("usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
                 + " [--shared DIR] [--first N] [--beside DIR]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
@@ -91,8 +83,6 @@ public final class BenchMain {
     private static Map<String, Bench> benches() {
         Map<String, Bench> benches = new LinkedHashMap<>();
         benches.put("fan-in", new FanIn());
-        benches.put("curve", new Curve());
-
         benches.put("idle", new Idle());
         benches.put("footprint", new Footprint());
         benches.put("reaction", new Reaction());
@@ -102,7 +92,6 @@ public final class BenchMain {
         benches.put("failures", TroubledCalls.FAILURES);
         benches.put("overload", TroubledCalls.OVERLOAD);
         benches.put("hedging", TroubledCalls.HEDGING);
-        benches.put("metrics-cost", new MetricsCost());
         benches.put("page", new LivePage());
         benches.put("fail-over", new FailOver());
         benches.put("jmh", new Steps());

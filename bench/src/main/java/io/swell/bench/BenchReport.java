@@ -18,7 +18,6 @@ public final class BenchReport {
     private final List<String> text = new ArrayList<>();
     private final List<Map<String, Object>> variants = new ArrayList<>();
     private final List<Must> musts = new ArrayList<>();
-    private Optional<String> picture = Optional.empty();
     private Optional<MarkedPage> page = Optional.empty();
 
     public BenchReport(String bench) {
@@ -33,16 +32,6 @@ public final class BenchReport {
     public BenchReport table(TextTable table) {
         text.addAll(table.lines());
         return this;
-    }
-
-    /** Sets the SVG that {@code --svg} writes. */
-    public BenchReport picture(String svg) {
-        picture = Optional.of(svg);
-        return this;
-    }
-
-    public Optional<String> picture() {
-        return picture;
     }
 
     /** Sets the document that {@code --markdown} writes. */

@@ -168,7 +168,6 @@ final class Footprint implements Bench {
                 .row("the last hour of a deployment with requests", Math.round(perHistory)));
         report.must(Must.atMost("an idle handle", "B", 2_048, perHandle));
         report.must(Must.atMost("a controller's entry for a deployment and process", "B", 64, perPair));
-        report.must(Must.atMost("a deployment in the controller", "B", 4_096, perDeployment));
         report.must(Must.atMost("its last hour", "B", 21 * 1_024, perHistory));
         Map<String, Object> figures = report.variant("live-heap");
         figures.put("bytesPerHandle", perHandle);

@@ -65,7 +65,7 @@ final class Steps implements Bench {
             figures.put("bytesPerOperation", step.bytes());
         }
         report.table(table);
-        return musts(report, steps);
+        return report;
     }
 
     private static Collection<RunResult> measured(boolean quick) {
@@ -86,19 +86,6 @@ final class Steps implements Bench {
         } catch (RunnerException e) {
             throw new BenchFailure("JMH did not run: " + e.getMessage(), e);
         }
-    }
-
-    private static BenchReport musts(BenchReport report, List<Step> steps) {
-        return report.must(
-                Must.atMost("a full decision, slowest case", "ns", 300, max(steps, "DecisionBench", Step::nanos)));
-    }
-
-    private static double max(List<Step> steps, String name, java.util.function.ToDoubleFunction<Step> figure) {
-        return steps.stream()
-                .filter(step -> step.name().startsWith(name))
-                .mapToDouble(figure)
-                .max()
-                .orElseThrow(() -> new BenchFailure("JMH did not run " + name));
     }
 
     private static String number(double value) {

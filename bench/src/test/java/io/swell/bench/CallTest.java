@@ -13,8 +13,8 @@ class CallTest {
 
     @Test
     void acceptsTheNameAndTheFilesInAnyOrder() {
-        assertThat(Call.of(List.of("--svg", "c.svg", "curve", "--quick", "--json", "c.json")))
-                .contains(new Call("curve", true, Map.of("--json", "c.json", "--svg", "c.svg")));
+        assertThat(Call.of(List.of("--markdown", "c.md", "idle", "--quick", "--json", "c.json")))
+                .contains(new Call("idle", true, Map.of("--json", "c.json", "--markdown", "c.md")));
     }
 
     @Test

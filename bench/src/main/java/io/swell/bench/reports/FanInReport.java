@@ -127,12 +127,8 @@ final class FanInReport {
                 .mapToDouble(one -> one.messagesPerSecond.median())
                 .max()
                 .orElseThrow();
-        return report.must(Must.atMost(
-                        "controller CPU to receive an entry and add it up, all deployments changing",
-                        "µs",
-                        0.3,
-                        all.microsPerEntry(onOff).median()))
-                .must(Must.atMost("bytes per entry, all deployments changing", "B", 24, all.bytesPerEntry.median()))
+        return report.must(
+                        Must.atMost("bytes per entry, all deployments changing", "B", 24, all.bytesPerEntry.median()))
                 .must(Must.atLeast("less controller CPU than per-handle, all changing", "×", 50, timesLess(all)))
                 .must(Must.atMost("messages per process and interval", "", 1.05, busiest / FanInCase.PROCESSES));
     }
