@@ -2,6 +2,8 @@ package io.swell.shared.config;
 
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
+import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -14,21 +16,44 @@ import java.util.function.Supplier;
  * @param reportInterval how often a report is repeated until it is acknowledged
  * @param dispatcher configuration path of the dispatcher user code runs on
  * @param replacementTimeout how long a process that leaves waits for its replicas to be replaced elsewhere
+ * @param pool the node pool that started this process; empty for none
+ * @param nodeId under which the pool's provider lists this process; empty without a pool
  */
 public record ReplicaHostSettings(
-        ResourceAmounts resources, Duration reportInterval, String dispatcher, Duration replacementTimeout) {
+        ResourceAmounts resources,
+        Duration reportInterval,
+        String dispatcher,
+        Duration replacementTimeout,
+        String pool,
+        String nodeId) {
+
+    /** That of a host name, and of a pod. */
+    private static final int LONGEST_ID = 253;
 
     /** The values of {@code auto} in this JVM. */
     private static final Map<String, Supplier<Double>> AUTO = Map.of(
             "cpu", () -> (double) Runtime.getRuntime().availableProcessors(),
             "memory", () -> (double) Runtime.getRuntime().maxMemory());
 
+    /** HOCON reads a name of digits, such as a process id, as a number. */
+    private static final ValueType<String> NAME =
+            new ValueType<>("must be text", "text", value -> value.atKey("it").getString("it"));
+
     public ReplicaHostSettings {
         new Require()
                 .timer("report-interval", reportInterval)
                 .notBlank("dispatcher", dispatcher)
                 .timerOrZero("replacement-timeout", replacementTimeout)
+                .that(pool.isEmpty() || DeploymentId.isLegal(pool), "pool", DeploymentId.RULE, pool)
+                .that(pool.isEmpty() || !nodeId.isBlank(), "node-id", "must be set if pool is", "''", "pool")
+                .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
                 .orThrow();
+    }
+
+    /** Of a process in no pool. */
+    public ReplicaHostSettings(
+            ResourceAmounts resources, Duration reportInterval, String dispatcher, Duration replacementTimeout) {
+        this(resources, reportInterval, dispatcher, replacementTimeout, "", "");
     }
 
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */
@@ -38,6 +63,8 @@ public record ReplicaHostSettings(
                 section.part(ResourceAmounts.read(section.section("resources"), AUTO), ResourceAmounts.NONE),
                 section.duration("report-interval"),
                 section.text("dispatcher"),
-                section.duration("replacement-timeout")));
+                section.duration("replacement-timeout"),
+                section.read("pool", NAME),
+                section.read("node-id", NAME)));
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  *
  * @param deployments in order of name
  * @param budgets in order of name
+ * @param nodePools in order of name
  */
 public record SwellSettings(
         ControllerSettings controller,
@@ -36,7 +37,21 @@ public record SwellSettings(
         RecorderSettings recorder,
         ManagementSettings management,
         List<DeploymentConfig> deployments,
-        List<BudgetConfig> budgets) {
+        List<BudgetConfig> budgets,
+        List<NodePoolConfig> nodePools) {
+
+    /** Without node pools. */
+    public SwellSettings(
+            ControllerSettings controller,
+            MetricsPusherSettings metricsPusher,
+            HandleSettings handle,
+            ReplicaHostSettings replicaHost,
+            RecorderSettings recorder,
+            ManagementSettings management,
+            List<DeploymentConfig> deployments,
+            List<BudgetConfig> budgets) {
+        this(controller, metricsPusher, handle, replicaHost, recorder, management, deployments, budgets, List.of());
+    }
 
     public SwellSettings {
         deployments = deployments.stream()
@@ -60,6 +75,9 @@ public record SwellSettings(
                 .sorted(Comparator.comparing(BudgetConfig::name))
                 .toList();
         checkBudgets(budgets, deployments, require);
+        nodePools = nodePools.stream()
+                .sorted(Comparator.comparing(NodePoolConfig::name))
+                .toList();
         require.orThrow();
     }
 
@@ -123,6 +141,7 @@ public record SwellSettings(
                     swell.section("cluster")); // only for its problems; nodes read it again when they start
             List<DeploymentConfig> deployments = readDeployments();
             List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
+            List<NodePoolConfig> pools = NodePoolConfig.readAll(swell, problems);
             permitSectionsOfOtherModules();
             boolean complete = controller.isPresent()
                     && pusher.isPresent()
@@ -139,7 +158,8 @@ public record SwellSettings(
                                     recorder.get(),
                                     management.get(),
                                     deployments,
-                                    problems.isEmpty() ? budgets : List.of()))
+                                    problems.isEmpty() ? budgets : List.of(),
+                                    pools))
                             : Optional.<SwellSettings>empty())
                     .flatMap(settings -> settings);
         }

@@ -1,0 +1,56 @@
+package io.swell.provider;
+
+import java.util.List;
+
+/**
+ * The nodes of a pool, as its provider knows them.
+ *
+ * @param ordered nodes that the pool is to have: those that start or run, and orders for which no node exists yet. If a node ends
+ *     by itself, the provider may either replace it or lower this count
+ * @param problem why orders are not carried out, such as a quota; empty for none
+ * @param managedBy another autoscaler that sizes the pool, such as {@code HorizontalPodAutoscaler swell-node}; empty for none. Swell
+ *     then only advises
+ */
+public record NodeListing(int ordered, List<Node> nodes, String problem, String managedBy) {
+
+    public NodeListing {
+        if (ordered < 0) {
+            throw new IllegalArgumentException("ordered must not be negative, was: " + ordered);
+        }
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Of a pool without a problem. */
+    public NodeListing(int ordered, List<Node> nodes) {
+        this(ordered, nodes, "", "");
+    }
+
+    /**
+     * One node.
+     *
+     * @param id its {@code SWELL_NODE_ID}, which no later node has
+     * @param problem why it does not come up, such as a crash loop or no machine with room; empty for none
+     */
+    public record Node(String id, State state, String problem) {
+
+        public Node {
+            if (id.isBlank()) {
+                throw new IllegalArgumentException("id must not be blank");
+            }
+        }
+
+        /** Without a problem. */
+        public Node(String id, State state) {
+            this(id, state, "");
+        }
+    }
+
+    /** The state of a node on its platform. Swell knows by itself whether it has joined the cluster. */
+    public enum State {
+        /** Its process does not run yet, or not at the moment. */
+        STARTING,
+        RUNNING,
+        /** It was told to end, by Swell or by the platform, and no longer counts as ordered. */
+        ENDING
+    }
+}

@@ -1,0 +1,142 @@
+package io.swell.shared.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
+import io.swell.shared.config.hocon.ConfigSection;
+import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
+import io.swell.shared.id.DeploymentId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Nodes of one size that Swell adds and removes.
+ *
+ * @param provider a name under {@code swell.node-providers}, or a class
+ * @param providerConfig the pool's section with the provider's name, or {@code provider-config} for a class; over its defaults
+ * @param resources what each node offers to replicas
+ * @param spare nodes' worth of room that is kept free; empty for as much as the load grows while a node starts
+ * @param keepEmpty how long a node that is not needed stays; empty for twice the time that a node takes to start
+ * @param pricePerHour of one node, in any currency
+ * @param startTime from the order of a node to its first report, until that has been measured
+ * @param startTimeout a node that has not joined by then is given up
+ * @param pollInterval how often the provider is asked for its nodes
+ * @param callTimeout a call to the provider is interrupted after this time
+ */
+public record NodePoolConfig(
+        String name,
+        String provider,
+        Config providerConfig,
+        ResourceAmounts resources,
+        int minNodes,
+        int maxNodes,
+        OptionalInt spare,
+        Optional<Duration> keepEmpty,
+        double pricePerHour,
+        Duration startTime,
+        Duration startTimeout,
+        Duration pollInterval,
+        Duration callTimeout) {
+
+    private static final String CUSTOM_SECTION = "provider-config";
+    private static final ResourceAmounts STAND_IN = new ResourceAmounts(Map.of("cpu", 1.0));
+
+    private static final ValueType<OptionalInt> SPARE = new ValueType<>(
+            "must be auto or a whole number of nodes",
+            OptionalInt.empty(),
+            value -> "auto".equals(value.unwrapped())
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(ValueType.WHOLE_NUMBER.parse().apply(value)));
+
+    public NodePoolConfig {
+        new Require()
+                .notBlank("provider", provider)
+                .that(!resources.amounts().isEmpty(), "resources", "must say what a node offers, such as cpu = 4", "{}")
+                .atLeast(0, "min-nodes", minNodes)
+                .between(1, 1_000, "max-nodes", maxNodes)
+                .that(maxNodes >= minNodes, "max-nodes", "must not be below min-nodes", maxNodes, "min-nodes")
+                .atLeast(0, "spare", spare.orElse(0))
+                .that(spare.orElse(0) <= maxNodes, "spare", "must not be above max-nodes", spare.orElse(0), "max-nodes")
+                .timerOrZero("keep-empty", keepEmpty.orElse(Duration.ZERO))
+                .that(
+                        pricePerHour >= 0 && Double.isFinite(pricePerHour),
+                        "price-per-hour",
+                        "must be finite and not negative",
+                        pricePerHour)
+                .timerOrZero("start-time", startTime)
+                .timer("start-timeout", startTimeout)
+                .between("100ms", "1m", "poll-interval", pollInterval)
+                .timer("call-timeout", callTimeout)
+                .orThrow();
+    }
+
+    /** The full key of the pool, for messages. */
+    public String path() {
+        return pathOf(name);
+    }
+
+    /** The full key of {@link #providerConfig}, for messages. */
+    public String providerPath() {
+        return path() + "." + sectionOf(provider);
+    }
+
+    private static String pathOf(String name) {
+        return "swell.node-pools." + ConfigUtil.joinPath(name);
+    }
+
+    private static String sectionOf(String provider) {
+        return provider.contains(".") ? CUSTOM_SECTION : provider;
+    }
+
+    /** Reads the valid pools of the section {@code swell}, in order of name. A null removes a pool. */
+    static List<NodePoolConfig> readAll(ConfigSection swell, List<ConfigProblem> problems) {
+        ConfigObject defaults = swell.section("node-pool-defaults").freeForm();
+        ConfigSection pools = swell.section("node-pools");
+        List<NodePoolConfig> read = new ArrayList<>();
+        for (String name : pools.keys()) {
+            if (!pools.isNull(name)) {
+                pools.require(DeploymentId.isLegal(name), name, DeploymentId.RULE);
+                pools.object(name)
+                        .map(declared -> declared.withFallback(defaults))
+                        .flatMap(pool -> read(name, new ConfigSection(pathOf(name), pool, pool, problems)))
+                        .ifPresent(read::add);
+            }
+        }
+        return read;
+    }
+
+    private static Optional<NodePoolConfig> read(String name, ConfigSection section) {
+        permitProviderSections(section);
+        String provider = section.text("provider");
+        String own = sectionOf(provider);
+        section.require(!section.isNull("max-nodes"), "max-nodes", "must be set: it limits what the pool can cost");
+        return section.build(() -> new NodePoolConfig(
+                name,
+                provider,
+                section.isNull(own)
+                        ? ConfigFactory.empty()
+                        : section.section(own).freeForm().toConfig(),
+                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), STAND_IN),
+                section.wholeNumber("min-nodes"),
+                section.optionalWholeNumber("max-nodes").orElse(1),
+                section.read("spare", SPARE),
+                section.optionalDuration("keep-empty"),
+                section.number("price-per-hour"),
+                section.duration("start-time"),
+                section.duration("start-timeout"),
+                section.duration("poll-interval"),
+                section.duration("call-timeout")));
+    }
+
+    /** The module of each provider adds its section to the defaults, and checks it. */
+    private static void permitProviderSections(ConfigSection section) {
+        ConfigSection.find(ConfigFactory.defaultReferenceUnresolved().root(), "swell.node-pool-defaults")
+                .ifPresent(defaults -> ((ConfigObject) defaults).keySet().forEach(section::permit));
+    }
+}
