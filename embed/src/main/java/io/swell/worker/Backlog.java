@@ -1,22 +1,34 @@
 package io.swell.worker;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 
 /**
  * The work that waits in a queue.
  *
- * @param waiting jobs that a worker could take now
+ * @param waiting jobs that a new replica could take now
  * @param usefulReplicas most replicas that would get work, such as the partitions with lag
  * @param minTimeBetweenChanges for a queue that pauses whenever the number of its consumers changes; {@code
  *     backlog.min-time-between-changes} overrides it
+ * @param dead jobs that were given up and are kept until someone runs them again or deletes them
+ * @param problem why some jobs do not move, such as a partition that is stuck; empty if all do. It makes the deployment {@code
+ *     degraded}. Such jobs do not count as waiting
  */
-public record Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges) {
+public record Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges, long dead, String problem) {
 
     public Backlog {
-        if (waiting < 0 || usefulReplicas < 0 || minTimeBetweenChanges.isNegative()) {
+        if (waiting < 0 || usefulReplicas < 0 || minTimeBetweenChanges.isNegative() || dead < 0) {
             throw new IllegalArgumentException("a backlog must have no negative value, was: " + waiting + " waiting, "
-                    + usefulReplicas + " useful replicas, " + minTimeBetweenChanges + " between changes");
+                    + usefulReplicas + " useful replicas, " + minTimeBetweenChanges + " between changes, " + dead
+                    + " dead");
         }
+        requireNonNull(problem, "problem");
+    }
+
+    /** A backlog without dead jobs and without a problem. */
+    public Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges) {
+        this(waiting, usefulReplicas, minTimeBetweenChanges, 0, "");
     }
 
     /** A backlog that any number of replicas can share. */
@@ -26,11 +38,21 @@ public record Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenC
 
     /** The same with a limit on replicas. */
     public Backlog usefulReplicas(int most) {
-        return new Backlog(waiting, most, minTimeBetweenChanges);
+        return new Backlog(waiting, most, minTimeBetweenChanges, dead, problem);
     }
 
     /** The same with a pause after each change. */
     public Backlog minTimeBetweenChanges(Duration pause) {
-        return new Backlog(waiting, usefulReplicas, pause);
+        return new Backlog(waiting, usefulReplicas, pause, dead, problem);
+    }
+
+    /** The same with a number of dead jobs. */
+    public Backlog dead(long jobs) {
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, jobs, problem);
+    }
+
+    /** The same with the reason why some jobs do not move. */
+    public Backlog problem(String why) {
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, dead, why);
     }
 }

@@ -39,6 +39,11 @@ public interface QueueWorker<J> {
         return completedFuture(null);
     }
 
+    /** Called once, after {@link #start} and before the first poll. If it fails, the replica cannot start. */
+    default CompletionStage<Void> listen(QueueListener<J> listener) throws Exception {
+        return completedFuture(null);
+    }
+
     /** Called every second, also at zero replicas. While it fails or takes more than 10 s, the number of replicas stays. */
     CompletionStage<Backlog> backlog() throws Exception;
 
