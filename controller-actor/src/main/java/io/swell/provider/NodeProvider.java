@@ -1,5 +1,6 @@
 package io.swell.provider;
 
+import akka.actor.typed.ActorSystem;
 import io.swell.shared.config.NodePoolConfig;
 
 /**
@@ -16,6 +17,9 @@ import io.swell.shared.config.NodePoolConfig;
  * operators, and the call is tried again later.
  */
 public interface NodeProvider extends AutoCloseable {
+
+    /** Called once before all other methods, with the actor system of this process. It must not block. */
+    default void attach(ActorSystem<?> system) {}
 
     /** The pool as it is now. The order count must include the effect of every call that has returned. */
     NodeListing list() throws Exception;
