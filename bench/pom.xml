@@ -26,6 +26,10 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-kafka</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId>
       <version>${akka.version}</version>

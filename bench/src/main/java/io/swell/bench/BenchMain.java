@@ -4,6 +4,8 @@ import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
 import io.swell.bench.quality.SimulationSpeed;
+import io.swell.bench.queues.WorkerFaults;
+import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
@@ -18,14 +20,16 @@ import java.util.Set;
 
 /**
  * Runs one bench and prints its results. Arguments:
- * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]}.
+ * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
+ * [--server NAME]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
  */
 public final class BenchMain {
 
-    private static final Set<String> OPTIONS = Set.of("--json", "--markdown", "--shared", "--first", "--beside");
+    private static final Set<String> OPTIONS =
+            Set.of("--json", "--markdown", "--shared", "--first", "--beside", "--server");
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -75,7 +79,7 @@ public final class BenchMain {
 
     private static int usage() {
         System.err.println("usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
-                + " [--shared DIR] [--first N] [--beside DIR]\n");
+                + " [--shared DIR] [--first N] [--beside DIR] [--server NAME]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
     }
@@ -94,6 +98,8 @@ public final class BenchMain {
         benches.put("hedging", TroubledCalls.HEDGING);
         benches.put("page", new LivePage());
         benches.put("fail-over", new FailOver());
+        benches.put("workers", new WorkerSpeed());
+        benches.put("worker-faults", new WorkerFaults());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());

@@ -32,7 +32,7 @@ public final class Samples {
     }
 
     /** Each sample divided by the other one of the same round. */
-    Samples dividedBy(Samples others) {
+    public Samples dividedBy(Samples others) {
         Samples samples = new Samples();
         for (int i = 0; i < values.size(); i++) {
             samples.add(values.get(i) / others.values.get(i));

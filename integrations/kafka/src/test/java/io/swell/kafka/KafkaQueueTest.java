@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.swell.testsupport.ForkedJvmCommand;
+import io.swell.testsupport.KafkaBroker;
 import io.swell.worker.Backlog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +33,7 @@ class KafkaQueueTest {
     /** One test, since a broker takes long to start. */
     @Test
     void losesNoRecordWhenAConsumerLeavesOrTheBrokerDies(@TempDir Path folder) throws Exception {
-        try (KafkaBroker broker = new KafkaBroker(folder);
+        try (KafkaBroker broker = new KafkaBroker(folder, ForkedJvmCommand.testsClassPath(), "num.partitions=4");
                 KafkaQueue<String, String> queue = queue(broker)) {
             send(broker, 3, 5);
             eventually().untilAsserted(() -> assertThat(queue.backlog())
