@@ -150,6 +150,80 @@ public record AutoscalingConfig(
                 BacklogConfig.DEFAULT);
     }
 
+    /** Settings without {@code backlog} and {@code downscale-to-recent-peak}. */
+    public AutoscalingConfig(
+            int minReplicas,
+            OptionalInt initialReplicas,
+            int maxReplicas,
+            double targetOngoingRequests,
+            Duration lookBackPeriod,
+            Duration upscaleDelay,
+            Duration downscaleDelay,
+            Optional<Duration> downscaleToZeroDelay,
+            double upscalingFactor,
+            double downscalingFactor,
+            AggregationFunction aggregationFunction,
+            String policy,
+            ServiceLevelConfig slo,
+            PanicWindowConfig panicWindow,
+            TargetTrackingConfig targetTracking,
+            OverlayConfig overlays) {
+        this(
+                minReplicas,
+                initialReplicas,
+                maxReplicas,
+                targetOngoingRequests,
+                lookBackPeriod,
+                upscaleDelay,
+                downscaleDelay,
+                downscaleToZeroDelay,
+                upscalingFactor,
+                downscalingFactor,
+                aggregationFunction,
+                policy,
+                slo,
+                panicWindow,
+                targetTracking,
+                overlays,
+                false);
+    }
+
+    /** The same without overlays. */
+    public AutoscalingConfig(
+            int minReplicas,
+            OptionalInt initialReplicas,
+            int maxReplicas,
+            double targetOngoingRequests,
+            Duration lookBackPeriod,
+            Duration upscaleDelay,
+            Duration downscaleDelay,
+            Optional<Duration> downscaleToZeroDelay,
+            double upscalingFactor,
+            double downscalingFactor,
+            AggregationFunction aggregationFunction,
+            String policy,
+            ServiceLevelConfig slo,
+            PanicWindowConfig panicWindow,
+            TargetTrackingConfig targetTracking) {
+        this(
+                minReplicas,
+                initialReplicas,
+                maxReplicas,
+                targetOngoingRequests,
+                lookBackPeriod,
+                upscaleDelay,
+                downscaleDelay,
+                downscaleToZeroDelay,
+                upscalingFactor,
+                downscalingFactor,
+                aggregationFunction,
+                policy,
+                slo,
+                panicWindow,
+                targetTracking,
+                OverlayConfig.NONE);
+    }
+
     /** Requests that wait longer count as late; empty if none are counted. */
     public Optional<Duration> sloWait() {
         return slo.longestWait();

@@ -194,10 +194,18 @@ public final class ConfigurationFile {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
             declared = declared.withValue(override.getKey(), DeploymentText.value(override.getValue(), origin));
         }
+        return settingsOf(declared.withFallback(ConfigFactory.defaultReferenceUnresolved()));
+    }
+
+    /** The settings of a process that has this configuration over {@code root}. */
+    SwellSettings settingsOver(Config root) {
+        return settingsOf(ConfigFactory.defaultOverrides().withFallback(config).withFallback(root));
+    }
+
+    private SwellSettings settingsOf(Config unresolved) {
         Config whole;
         try {
-            whole = ConfigurationLimits.resolve(
-                    file.toString(), declared.withFallback(ConfigFactory.defaultReferenceUnresolved()));
+            whole = ConfigurationLimits.resolve(file.toString(), unresolved);
         } catch (ConfigException e) {
             throw InvalidConfiguration.unreadable(file.toString(), e);
         }

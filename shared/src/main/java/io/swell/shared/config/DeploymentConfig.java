@@ -51,6 +51,53 @@ public record DeploymentConfig(
         rules.orThrow();
     }
 
+    /** A hosted deployment with the default routing. */
+    public DeploymentConfig(
+            DeploymentId id,
+            String handler,
+            String handlerConfig,
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            Optional<Duration> abandonedRequestTimeout,
+            AutoscalingConfig autoscaling) {
+        this(
+                id,
+                handler,
+                handlerConfig,
+                maxOngoingRequests,
+                maxQueuedRequests,
+                resources,
+                gracefulShutdownTimeout,
+                abandonedRequestTimeout,
+                RoutingConfig.DEFAULT,
+                autoscaling,
+                true);
+    }
+
+    /** The same without {@code abandoned-request-timeout}. */
+    public DeploymentConfig(
+            DeploymentId id,
+            String handler,
+            String handlerConfig,
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            AutoscalingConfig autoscaling) {
+        this(
+                id,
+                handler,
+                handlerConfig,
+                maxOngoingRequests,
+                maxQueuedRequests,
+                resources,
+                gracefulShutdownTimeout,
+                Optional.empty(),
+                autoscaling);
+    }
+
     /** The same for another deployment. */
     DeploymentConfig named(DeploymentId other) {
         return new DeploymentConfig(

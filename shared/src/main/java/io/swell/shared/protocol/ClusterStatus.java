@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The state of the cluster at an instant, as the controller knows it; sent in {@link StatusPage}s.
+ * The state of the cluster at an instant, as the controller knows it.
  *
  * @param grantedIntervalMillis present interval of load reports
  * @param lagMillis how long the last message waited in the controller's mailbox
@@ -29,14 +29,14 @@ public record ClusterStatus(
      * @param desired what the policy wants; NaN before its first answer
      * @param pending replicas that fit on no host
      * @param hosts addresses of the processes with its replicas
-     * @param health the reason is in {@code detail}
+     * @param health {@code DEPLOYED}, {@code UNHEALTHY} or {@code UNKNOWN}; the reason is in {@code detail}
      * @param policy name of its policy
      * @param order manual order that holds
      * @param reason the latest decision in a sentence
      * @param decisions latest decisions that changed the target or the reason, newest last; as many as requested
      * @param degraded whether some replicas do not work although the deployment is healthy
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
-     * @param explanation the parts of {@code reason}; empty from a controller of the first version
+     * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -98,6 +98,45 @@ public record ClusterStatus(
                     decisions,
                     degraded,
                     applied,
+                    Optional.empty());
+        }
+
+        /** A deployment from a file that is not degraded, without an explanation. */
+        public DeploymentStatus(
+                DeploymentId deployment,
+                int queued,
+                int ongoing,
+                double desired,
+                int target,
+                int starting,
+                int running,
+                int draining,
+                int pending,
+                List<String> hosts,
+                DirectoryCommand.Availability health,
+                String detail,
+                String policy,
+                Optional<OrderStatus> order,
+                String reason,
+                List<DecisionStatus> decisions) {
+            this(
+                    deployment,
+                    queued,
+                    ongoing,
+                    desired,
+                    target,
+                    starting,
+                    running,
+                    draining,
+                    pending,
+                    hosts,
+                    health,
+                    detail,
+                    policy,
+                    order,
+                    reason,
+                    decisions,
+                    false,
                     Optional.empty());
         }
 
@@ -173,7 +212,7 @@ public record ClusterStatus(
      * One decision that changed the target or the reason.
      *
      * @param at in milliseconds since 1970
-     * @param explanation the parts of {@code sentence}; empty from a controller of the first version
+     * @param explanation the parts of {@code sentence}; empty from a controller of version 0.1
      */
     public record DecisionStatus(
             long at, double desired, int before, int after, String sentence, Optional<Explanation> explanation) {
