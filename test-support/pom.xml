@@ -12,7 +12,6 @@
     <module.name>io.swell.testsupport</module.name>
     <!-- For the build only. -->
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
   <dependencies>

@@ -38,6 +38,7 @@ import java.util.function.Consumer;
  * does depends on its roles: {@code handle} (its handles report), {@code replica} (it may run replicas), {@code
  * controller} (it may host the controller).
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class Swell implements Extension {
 
     private static final ExtensionId<Swell> ID = new ExtensionId<>() {
@@ -143,7 +144,11 @@ public final class Swell implements Extension {
         }
     }
 
-    /** A handle as an actor that the program spawns itself. It reports load like any other handle, until it stops. */
+    /**
+     * A handle as an actor that the program spawns itself. It reports load like any other handle, until it stops.
+     *
+     * @hidden its messages are internal
+     */
     public Behavior<HandleCommand> handleBehavior(String deployment) {
         return parts.handleBehavior(new DeploymentId(deployment));
     }
@@ -190,7 +195,11 @@ public final class Swell implements Extension {
         return parts.management().map(ManagementEndpoint::url);
     }
 
-    /** Sends messages to the controller, on whichever node it runs. */
+    /**
+     * Sends messages to the controller, on whichever node it runs.
+     *
+     * @hidden its messages are internal
+     */
     public ActorRef<ControllerCommand> controller() {
         return parts.controller();
     }

@@ -1,5 +1,5 @@
 /**
- * Benches. Each answers one question about speed, memory or the quality of decisions. Most start real JVMs and measure
+ * Internal. Benches. Each answers one question about speed, memory or the quality of decisions. Most start real JVMs and measure
  * their CPU time. Read {@code bench/README.md} first.
  */
 @NullMarked

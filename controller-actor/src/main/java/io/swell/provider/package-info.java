@@ -1,4 +1,4 @@
-/** The interface through which Swell starts and ends the nodes of a pool; see docs/nodes.md. */
+/** Internal. The interface through which Swell starts and ends the nodes of a pool; see docs/nodes.md. */
 @NullMarked
 package io.swell.provider;
 

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param <Req> type of the requests
  * @param <Res> type of the responses
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class DeploymentHandle<Req, Res> implements AutoCloseable {
 
     /** Added to a call's timeout, so that the handle's own failure arrives first: its message says more. */
@@ -65,6 +66,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      *
      * @param handle a {@link HandleActor} of the deployment
      * @param defaultTimeout for calls without a timeout; positive
+     * @hidden
      */
     public DeploymentHandle(
             DeploymentId deployment,
@@ -81,6 +83,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @param newActor spawns a {@link HandleActor} of the deployment; called now, and by the first call after each
      *     release
      * @param defaultTimeout for calls without a timeout; positive
+     * @hidden
      */
     public DeploymentHandle(
             DeploymentId deployment,
@@ -188,6 +191,8 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     /**
      * Releases the handle's memory when this actor of the same process has ended. If others use the handle too, their
      * next call starts it again.
+     *
+     * @hidden
      */
     public void restWith(ActorRef<?> owner) {
         actor().tell(new HandleActor.EndWith(owner, this::rest));

@@ -1,4 +1,4 @@
-/** The step of the build that turns Swell's sources into those for Apache Pekko. */
+/** Internal. The step of the build that turns Swell's sources into those for Apache Pekko. */
 @NullMarked
 package io.swell.pekko;
 

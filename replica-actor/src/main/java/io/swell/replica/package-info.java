@@ -1,7 +1,4 @@
-/**
- * Runs user code: replica hosts, replicas, and the interfaces for users. Read {@link io.swell.replica.RequestHandler}
- * first.
- */
+/** The interfaces for the code that replicas run. Read {@link io.swell.replica.RequestHandler} first. */
 @NullMarked
 package io.swell.replica;
 

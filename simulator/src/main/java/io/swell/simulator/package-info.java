@@ -1,5 +1,5 @@
 /**
- * Simulates one deployment with discrete events in virtual time, with any autoscaler. No Akka; times are seconds from
+ * Internal. Simulates one deployment with discrete events in virtual time, with any autoscaler. No Akka; times are seconds from
  * the start of the trace. Read {@link io.swell.simulator.Simulation} first, then {@link io.swell.simulator.Scaler}.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * What tests of several modules share: processes of their own, free ports, clocks that stand still, rules every pure
+ * Internal. What tests of several modules share: processes of their own, free ports, clocks that stand still, rules every pure
  * package keeps. Knows no part of Swell beyond {@code shared}.
  */
 @NullMarked

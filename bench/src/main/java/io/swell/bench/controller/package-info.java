@@ -1,4 +1,4 @@
-/** The JVM that runs the controller of a bench. Read {@link io.swell.bench.controller.ControllerMain} first. */
+/** Internal. The JVM that runs the controller of a bench. Read {@link io.swell.bench.controller.ControllerMain} first. */
 @NullMarked
 package io.swell.bench.controller;
 

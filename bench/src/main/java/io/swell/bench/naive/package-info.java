@@ -1,5 +1,5 @@
 /**
- * Simpler ways to report load, with which Swell is compared: one message per handle, and two ways to group handles.
+ * Internal. Simpler ways to report load, with which Swell is compared: one message per handle, and two ways to group handles.
  * Read {@link io.swell.bench.naive.NaiveSink} first.
  */
 @NullMarked

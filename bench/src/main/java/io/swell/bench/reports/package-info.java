@@ -1,4 +1,4 @@
-/** Benches of load reports: their cost, and how fast the controller reacts to them. */
+/** Internal. Benches of load reports: their cost, and how fast the controller reacts to them. */
 @NullMarked
 package io.swell.bench.reports;
 

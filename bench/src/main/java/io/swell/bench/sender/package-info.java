@@ -1,4 +1,4 @@
-/** The JVM that emulates many processes. Read {@link io.swell.bench.sender.SenderMain} first. */
+/** Internal. The JVM that emulates many processes. Read {@link io.swell.bench.sender.SenderMain} first. */
 @NullMarked
 package io.swell.bench.sender;
 

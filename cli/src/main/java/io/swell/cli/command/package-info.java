@@ -1,5 +1,5 @@
 /**
- * The command line: one class for each command, which reads its options and carries it out. Exit codes: 0 done, 1
+ * Internal. The command line: one class for each command, which reads its options and carries it out. Exit codes: 0 done, 1
  * failed, 2 bad input. Read {@link io.swell.cli.command.RootCommand} first.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * {@code swell decide}: one JSON object per line in, one decision per line out. Read
+ * Internal. {@code swell decide}: one JSON object per line in, one decision per line out. Read
  * {@link io.swell.cli.decide.DecisionLines} first.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * The demo: its workloads, its handlers and its output. Read {@link io.swell.cli.demo.DemoWorkload} first, then {@link
+ * Internal. The demo: its workloads, its handlers and its output. Read {@link io.swell.cli.demo.DemoWorkload} first, then {@link
  * io.swell.cli.demo.DemoObserver}.
  */
 @NullMarked

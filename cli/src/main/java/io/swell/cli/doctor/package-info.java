@@ -1,4 +1,6 @@
-/** Finds mistakes in a configuration, a class path and a running cluster. A finding is one line with cause and cure. */
+/**
+ * Internal. Finds mistakes in a configuration, a class path and a running cluster. A finding is one line with cause and cure.
+ */
 @NullMarked
 package io.swell.cli.doctor;
 

@@ -1,5 +1,5 @@
 /**
- * Sends operators' requests to a node over HTTP, and formats the answers. No Akka. Read {@link
+ * Internal. Sends operators' requests to a node over HTTP, and formats the answers. No Akka. Read {@link
  * io.swell.cli.operate.NodeConnection} first.
  */
 @NullMarked

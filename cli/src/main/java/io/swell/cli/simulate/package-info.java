@@ -1,5 +1,5 @@
 /**
- * The command {@code swell simulate}: from files to contenders, and from results to a table and JSON. No Akka. Read
+ * Internal. The command {@code swell simulate}: from files to contenders, and from results to a table and JSON. No Akka. Read
  * {@link io.swell.cli.simulate.Play} first.
  */
 @NullMarked

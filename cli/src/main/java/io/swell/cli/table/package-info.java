@@ -1,4 +1,4 @@
-/** Reads traces from tables and recordings. Read {@link io.swell.cli.table.TraceFiles} first. */
+/** Internal. Reads traces from tables and recordings. Read {@link io.swell.cli.table.TraceFiles} first. */
 @NullMarked
 package io.swell.cli.table;
 

@@ -1,5 +1,5 @@
 /**
- * Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.cli.text.TextTable} first.
+ * Internal. Tables and numbers as text. Pure: no clock, no terminal, no Akka. Read {@link io.swell.cli.text.TextTable} first.
  */
 @NullMarked
 package io.swell.cli.text;

@@ -1,4 +1,4 @@
-/** The handler that sample configurations name, and its messages. */
+/** Internal. The handler that sample configurations name, and its messages. */
 @NullMarked
 package io.swell.node.demo;
 

@@ -116,7 +116,7 @@ class LauncherTest {
         assertThat(first.err()).contains("swell: building");
         assertThat(first.code()).isZero();
         assertThat(Files.readString(folder.resolve("mvn.calls")))
-                .isEqualTo(root + " -B -pl cli -am -DskipTests -Dmaven.source.skip -Dmaven.javadoc.skip package\n");
+                .isEqualTo(root + " -B -pl cli -am -DskipTests -Dmaven.source.skip package\n");
         assertThat(second.err()).isEmpty();
         assertThat(builds()).isEqualTo(1);
     }

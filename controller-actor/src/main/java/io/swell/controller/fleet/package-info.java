@@ -1,5 +1,5 @@
 /**
- * Starts, drains and replaces replicas until each deployment has its target. Pure: no Akka, no clock, no log; times are
+ * Internal. Starts, drains and replaces replicas until each deployment has its target. Pure: no Akka, no clock, no log; times are
  * monotonic microseconds. Read {@link io.swell.controller.fleet.ReplicaFleet} first, then {@code DeploymentReconciler}.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * The last hour of every deployment, in bounded memory. Imports nothing of Akka. Read
+ * Internal. The last hour of every deployment, in bounded memory. Imports nothing of Akka. Read
  * {@link io.swell.controller.history.ClusterHistory} first.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * Adds up load reports of processes to the load of deployments. Pure: no Akka, no clock. Read {@link
+ * Internal. Adds up load reports of processes to the load of deployments. Pure: no Akka, no clock. Read {@link
  * io.swell.controller.load.ClusterLoad} first.
  */
 @NullMarked

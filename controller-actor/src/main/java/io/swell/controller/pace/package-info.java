@@ -1,5 +1,5 @@
 /**
- * Schedules load reports and the controller's turns. Pure: no Akka, no clock. Read {@link
+ * Internal. Schedules load reports and the controller's turns. Pure: no Akka, no clock. Read {@link
  * io.swell.controller.pace.ReportRounds} first.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * Decides which routes each process must receive: one update per process, changes only. It sends nothing itself. Read
+ * Internal. Decides which routes each process must receive: one update per process, changes only. It sends nothing itself. Read
  * {@link io.swell.controller.routes.RoutingBook} first.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Answers for operators, and routes for handles. Start with {@link io.swell.controller.status.StatusBoard}. */
+/** Internal. Answers for operators, and routes for handles. Start with {@link io.swell.controller.status.StatusBoard}. */
 @NullMarked
 package io.swell.controller.status;
 

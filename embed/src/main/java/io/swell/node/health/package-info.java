@@ -1,4 +1,4 @@
-/** Health checks of a process, for its supervisor and for load balancers. */
+/** Internal. Health checks of a process, for its supervisor and for load balancers. */
 @NullMarked
 package io.swell.node.health;
 

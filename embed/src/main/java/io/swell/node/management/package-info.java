@@ -1,5 +1,5 @@
 /**
- * The client of the controller, and the HTTP endpoint for people and scripts. Read {@link
+ * Internal. The client of the controller, and the HTTP endpoint for people and scripts. Read {@link
  * io.swell.node.management.ControllerClient} first, then {@code ManagementRoutes}.
  */
 @NullMarked

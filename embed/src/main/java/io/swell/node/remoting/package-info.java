@@ -1,4 +1,4 @@
-/** Checks the settings of Akka's remoting. */
+/** Internal. Checks the settings of Akka's remoting. */
 @NullMarked
 package io.swell.node.remoting;
 

@@ -1,4 +1,4 @@
-/** Runs the jobs of workers, reads backlogs and resizes scale targets. */
+/** Internal. Runs the jobs of workers, reads backlogs and resizes scale targets. */
 @NullMarked
 package io.swell.node.workers;
 

@@ -1,5 +1,5 @@
 /**
- * Keeps the addresses of replicas, once per process: combines the controller's routing updates, death watch and
+ * Internal. Keeps the addresses of replicas, once per process: combines the controller's routing updates, death watch and
  * reachability into one table per deployment, for all handles. Read {@link
  * io.swell.handle.directory.ReplicaDirectoryActor} first.
  */

@@ -1,4 +1,4 @@
-/** Sends the load of all handles of a process to the controller, and records it in a file. */
+/** Internal. Sends the load of all handles of a process to the controller, and records it in a file. */
 @NullMarked
 package io.swell.handle.reports;
 

@@ -1,5 +1,5 @@
 /**
- * The live page of the HTTP endpoint: load, replicas, decisions, and replays with other settings. Read {@code PagePart}
+ * Internal. The live page of the HTTP endpoint: load, replicas, decisions, and replays with other settings. Read {@code PagePart}
  * first; the scripts are resources of this package.
  */
 @NullMarked

@@ -1,4 +1,6 @@
-/** Finds the factory of a deployment's handler, in code or by its class name, and the types that the handler declares. */
+/**
+ * Internal. Finds the factory of a deployment's handler, in code or by its class name, and the types that the handler declares.
+ */
 @NullMarked
 package io.swell.replica.factory;
 

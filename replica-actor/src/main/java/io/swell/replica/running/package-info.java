@@ -1,4 +1,4 @@
-/** One replica: creates its handler, passes requests to it, and sends the answers. */
+/** Internal. One replica: creates its handler, passes requests to it, and sends the answers. */
 @NullMarked
 package io.swell.replica.running;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the deployments that a file declares, as the commands of {@code ./swell} do. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class DeploymentFile {
 
     private DeploymentFile() {}
@@ -33,19 +34,19 @@ public final class DeploymentFile {
     }
 
     /**
-     * @deprecated use {@link #read(Path)}
+     * For programs that were written for version 0.1.
+     *
      * @hidden
      */
-    @Deprecated
     public static SwellSettings readProcess(Path file, Map<String, String> overrides, String origin) {
         return ConfigurationFile.read(file).settings(overrides, origin);
     }
 
     /**
-     * @deprecated only the command line needs it
+     * For programs that were written for version 0.1.
+     *
      * @hidden
      */
-    @Deprecated
     public static String fullKey(DeploymentId deployment, String key) {
         return ConfigurationFile.fullKey(deployment, key);
     }

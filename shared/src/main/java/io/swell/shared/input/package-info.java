@@ -1,5 +1,5 @@
 /**
- * Reads users' input strictly: each problem is reported with its place, the rule and the value. No Akka. Read {@link
+ * Internal. Reads users' input strictly: each problem is reported with its place, the rule and the value. No Akka. Read {@link
  * io.swell.shared.input.BadInput} first.
  */
 @NullMarked

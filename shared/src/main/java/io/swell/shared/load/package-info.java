@@ -1,5 +1,5 @@
 /**
- * Counts load in handles and adds it up. No Akka. Read {@link io.swell.shared.load.LoadMeter} first, then {@link
+ * Internal. Counts load in handles and adds it up. No Akka. Read {@link io.swell.shared.load.LoadMeter} first, then {@link
  * io.swell.shared.load.LoadCounters}.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * Records the load of a process, so that a simulation can replay it. Files have a limited size; a killed process loses
+ * Internal. Records the load of a process, so that a simulation can replay it. Files have a limited size; a killed process loses
  * some seconds. No Akka, no clock. Read {@link io.swell.shared.recording.LoadSampler} first, then {@link
  * io.swell.shared.recording.RecordingWriter}. {@link io.swell.shared.recording.RecordingHeader}, {@code RecordingFrames} and
  * {@code SampleEncoder} describe the format.

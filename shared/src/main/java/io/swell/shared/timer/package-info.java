@@ -1,3 +1,5 @@
-/** When and where short tasks run: a timer that is more precise than the scheduler of an actor system, and an executor without threads. */
+/**
+ * Internal. When and where short tasks run: a timer that is more precise than the scheduler of an actor system, and an executor without threads.
+ */
 @org.jspecify.annotations.NullMarked
 package io.swell.shared.timer;

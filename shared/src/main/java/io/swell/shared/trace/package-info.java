@@ -1,5 +1,5 @@
 /**
- * How a request can be followed through all the calls it causes. Begin with {@link io.swell.shared.trace.CallContext}, which goes
+ * Internal. How a request can be followed through all the calls it causes. Begin with {@link io.swell.shared.trace.CallContext}, which goes
  * along with it.
  */
 @NullMarked

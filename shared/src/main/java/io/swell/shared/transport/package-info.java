@@ -1,4 +1,4 @@
-/** Sends requests and answers to other processes, no faster than they can be sent. */
+/** Internal. Sends requests and answers to other processes, no faster than they can be sent. */
 @NullMarked
 package io.swell.shared.transport;
 

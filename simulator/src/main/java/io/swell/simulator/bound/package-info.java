@@ -1,5 +1,5 @@
 /**
- * Lower bounds for the cost of every plan, even one that knows the future. No Akka. Read {@link
+ * Internal. Lower bounds for the cost of every plan, even one that knows the future. No Akka. Read {@link
  * io.swell.simulator.bound.LowerBound} first.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Compares contenders at several set-points. No Akka. Read {@link io.swell.simulator.frontier.Frontier} first. */
+/** Internal. Compares contenders at several set-points. No Akka. Read {@link io.swell.simulator.frontier.Frontier} first. */
 @NullMarked
 package io.swell.simulator.frontier;
 

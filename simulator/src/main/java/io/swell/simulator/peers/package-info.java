@@ -1,5 +1,5 @@
 /**
- * Other autoscalers, each with its own metrics path and intervals as in its sources, and fixed sizes. No Akka. Read
+ * Internal. Other autoscalers, each with its own metrics path and intervals as in its sources, and fixed sizes. No Akka. Read
  * {@link io.swell.simulator.peers.Baseline} first.
  */
 @NullMarked

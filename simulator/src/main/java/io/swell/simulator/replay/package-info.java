@@ -1,5 +1,5 @@
 /**
- * Answers what other settings would have done under past load, and how far to trust the answer. Read {@link
+ * Internal. Answers what other settings would have done under past load, and how far to trust the answer. Read {@link
  * io.swell.simulator.replay.Replayer} first, then {@link io.swell.simulator.replay.Advisor}.
  */
 @NullMarked

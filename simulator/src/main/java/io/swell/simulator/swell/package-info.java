@@ -1,5 +1,5 @@
 /**
- * Swell in virtual time, with the same load reports and autoscaler as in a cluster. No Akka. Read {@link
+ * Internal. Swell in virtual time, with the same load reports and autoscaler as in a cluster. No Akka. Read {@link
  * io.swell.simulator.swell.SwellPolicy} first.
  */
 @NullMarked

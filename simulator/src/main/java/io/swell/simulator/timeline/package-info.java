@@ -1,5 +1,5 @@
 /**
- * Runs over time, for plots: a limited number of values, however long the trace. No Akka. Read {@link
+ * Internal. Runs over time, for plots: a limited number of values, however long the trace. No Akka. Read {@link
  * io.swell.simulator.timeline.RunTimeline} first.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Makes requests of counted load, such as a recording or the history of a controller. No Akka. */
+/** Internal. Makes requests of counted load, such as a recording or the history of a controller. No Akka. */
 @NullMarked
 package io.swell.simulator.trace;
 

@@ -1,4 +1,4 @@
-/** The loads on which decisions are compared: recorded ones, and generated ones. */
+/** Internal. The loads on which decisions are compared: recorded ones, and generated ones. */
 @NullMarked
 package io.swell.bench.quality.workload;
 

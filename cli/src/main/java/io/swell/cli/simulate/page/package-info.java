@@ -1,5 +1,5 @@
 /**
- * A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.cli.simulate.page.Page} first.
+ * Internal. A simulation's results as one self-contained HTML page. No Akka. Read {@link io.swell.cli.simulate.page.Page} first.
  */
 @NullMarked
 package io.swell.cli.simulate.page;

@@ -1,5 +1,5 @@
 /**
- * The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.cli.simulate.report.Report} first.
+ * Internal. The results of a simulation, as text and as JSON. No Akka. Read {@link io.swell.cli.simulate.report.Report} first.
  */
 @NullMarked
 package io.swell.cli.simulate.report;

@@ -1,5 +1,5 @@
 /**
- * The policy {@code adaptive}: sizes a deployment so that at most a promised share of requests waits too long. Start with
+ * Internal. The policy {@code adaptive}: sizes a deployment so that at most a promised share of requests waits too long. Start with
  * {@link io.swell.controller.autoscaling.adaptive.AdaptiveSizing}.
  */
 @NullMarked

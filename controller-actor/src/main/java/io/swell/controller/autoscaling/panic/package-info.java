@@ -1,5 +1,5 @@
 /**
- * Sizes by a long and a short window, as Knative's autoscaler does. While load jumps ("panic"), no replica is removed.
+ * Internal. Sizes by a long and a short window, as Knative's autoscaler does. While load jumps ("panic"), no replica is removed.
  * Pure: no Akka, no clock; times are monotonic microseconds. Read {@link
  * io.swell.controller.autoscaling.panic.PanicDecider} first.
  */

@@ -1,5 +1,5 @@
 /**
- * Configurations that operators applied while the cluster runs. Pure. Read {@link io.swell.controller.deploy.applied.AppliedDeployments}
+ * Internal. Configurations that operators applied while the cluster runs. Pure. Read {@link io.swell.controller.deploy.applied.AppliedDeployments}
  * first: which configuration counts. {@link io.swell.controller.deploy.applied.ChangeJudge} then checks each change of it.
  */
 @NullMarked

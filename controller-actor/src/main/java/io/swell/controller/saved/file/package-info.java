@@ -1,4 +1,4 @@
-/** The controller's state on disk, for a restart of all nodes. */
+/** Internal. The controller's state on disk, for a restart of all nodes. */
 @NullMarked
 package io.swell.controller.saved.file;
 

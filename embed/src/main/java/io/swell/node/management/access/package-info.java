@@ -1,4 +1,4 @@
-/** Access to the endpoint: tokens, the token file, and the rights of their holders. */
+/** Internal. Access to the endpoint: tokens, the token file, and the rights of their holders. */
 @NullMarked
 package io.swell.node.management.access;
 

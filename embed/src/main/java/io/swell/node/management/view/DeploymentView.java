@@ -46,7 +46,7 @@ public record DeploymentView(
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
-        // absent in answers of the first version
+        // absent in answers of version 0.1
         explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
     }
 

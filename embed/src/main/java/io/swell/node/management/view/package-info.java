@@ -1,5 +1,5 @@
 /**
- * The messages of the HTTP endpoint, as records that are written as JSON; commands read the same records. Pure: no
+ * Internal. The messages of the HTTP endpoint, as records that are written as JSON; commands read the same records. Pure: no
  * clock, no Akka. Read {@link io.swell.node.management.view.DeploymentView} first.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * Reads HOCON strictly, and collects all problems with key, rule, value and origin. Not for programs that use Swell. Read
+ * Internal. Reads HOCON strictly, and collects all problems with key, rule, value and origin. Not for programs that use Swell. Read
  * {@link io.swell.shared.config.hocon.ConfigSection} first.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** The binary format of load reports. */
+/** Internal. The binary format of load reports. */
 @NullMarked
 package io.swell.shared.protocol.columns;
 

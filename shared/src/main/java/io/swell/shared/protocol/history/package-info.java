@@ -1,4 +1,4 @@
-/** The last hour of a deployment, as messages carry it: for charts and for replays. */
+/** Internal. The last hour of a deployment, as messages carry it: for charts and for replays. */
 @NullMarked
 package io.swell.shared.protocol.history;
 

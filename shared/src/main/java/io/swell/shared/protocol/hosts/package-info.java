@@ -1,4 +1,4 @@
-/** Makes the reports of replica hosts: what has changed, in parts that fit a frame. */
+/** Internal. Makes the reports of replica hosts: what has changed, in parts that fit a frame. */
 @NullMarked
 package io.swell.shared.protocol.hosts;
 

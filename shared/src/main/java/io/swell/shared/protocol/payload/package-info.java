@@ -1,4 +1,4 @@
-/** Encodes users' requests and responses, and decides which classes may be decoded. */
+/** Internal. Encodes users' requests and responses, and decides which classes may be decoded. */
 @NullMarked
 package io.swell.shared.protocol.payload;
 

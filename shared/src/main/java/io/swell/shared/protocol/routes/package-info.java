@@ -1,4 +1,4 @@
-/** The compact form in which routes are sent. */
+/** Internal. The compact form in which routes are sent. */
 @NullMarked
 package io.swell.shared.protocol.routes;
 
