@@ -12,39 +12,34 @@ import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.routing.Admission;
+import io.swell.handle.routing.Call;
+import io.swell.handle.routing.Nanos;
 import io.swell.handle.routing.OngoingRequests;
-import io.swell.handle.routing.PendingRequest;
-import io.swell.handle.routing.ReplicaLoad;
+import io.swell.handle.routing.ReplicaReplies;
+import io.swell.handle.routing.RequestDispatcher;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.HandleCommand.Call;
 import io.swell.shared.protocol.HandleCommand.Cancel;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
-import io.swell.shared.protocol.RequestOutcome;
-import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
-import io.swell.shared.trace.CallContext;
-import io.swell.shared.trace.Tracing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends the requests of one handle to replicas and answers each exactly once. {@link OngoingRequests} keeps their
- * state; {@link RequestDispatcher} decides when they are sent, and to which replica.
+ * The actor of one handle. It passes calls, replies and routes to the pure objects of {@link io.swell.handle.routing}.
  *
  * <p>If it ends, its callers receive a failure and its slots are released; answers of replicas are ignored then.
  */
@@ -78,22 +73,16 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     /** Much longer than a call takes to arrive from a thread of this process. */
     private static final Duration ARRIVAL_TIME = Duration.ofMillis(100);
 
-    /** A waiting request needs about a kilobyte beside its content; all together may take about an eighth of the heap. */
-    private static final long MOST_WAITING = Runtime.getRuntime().maxMemory() / (8 * 1_024);
-
     private static final String LEAVING = "this process is leaving";
-
-    private static final Tracing TRACING = Tracing.ofProcess();
 
     private final HandleId id;
     private final HandleSettings settings;
-    private final HandleRegistry registry;
     private final LongSupplier nanoTime;
     private final ReplicaMessages replicaMessages;
     private final DueTimer timer;
     private final OngoingRequests ongoing;
     private final RequestDispatcher dispatcher;
-    private final long mostWaiting;
+    private final ReplicaReplies replies;
     private boolean hasOwner;
     private boolean leaving;
     private boolean waitsInVain;
@@ -113,10 +102,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             HandleRegistry registry,
             LongSupplier nanoTime,
             RandomGenerator random) {
-        return create(id, settings, directory, registry, nanoTime, random, MOST_WAITING);
+        return create(id, settings, directory, registry, nanoTime, random, Admission.OF_JVM);
     }
 
-    /** @param mostWaiting most requests that may wait in all handles of this JVM */
     static Behavior<HandleCommand> create(
             HandleId id,
             HandleSettings settings,
@@ -124,12 +112,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             HandleRegistry registry,
             LongSupplier nanoTime,
             RandomGenerator random,
-            long mostWaiting) {
+            Admission admission) {
         return Behaviors.setup(context -> {
             LoadMeter meter = new LoadMeter(nanoTime.getAsLong());
             registry.register(id, meter, context.getSelf());
             directory.tell(new SubscribeHandle(id.deployment(), context.getSelf()));
-            return new HandleActor(context, id, settings, registry, meter, nanoTime, random, mostWaiting);
+            return new HandleActor(context, id, settings, registry, meter, nanoTime, random, admission);
         });
     }
 
@@ -141,19 +129,19 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             LoadMeter meter,
             LongSupplier nanoTime,
             RandomGenerator random,
-            long mostWaiting) {
+            Admission admission) {
         super(context);
-        this.mostWaiting = mostWaiting;
         this.id = id;
         this.settings = settings;
-        this.registry = registry;
         this.nanoTime = nanoTime;
         this.replicaMessages = new ReplicaMessages(context, id, nanoTime);
         this.timer = new DueTimer(context);
-        this.ongoing =
-                new OngoingRequests(id.deployment(), meter, Nanos.of(settings.abandonInterval()), new Reporter());
+        this.ongoing = new OngoingRequests(
+                id.deployment(), meter, new CallReporter(id.deployment(), registry, this::replicas));
         ActorRef<HandleCommand> self = context.getSelf();
-        this.dispatcher = new RequestDispatcher(ongoing, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
+        this.dispatcher = new RequestDispatcher(
+                ongoing, settings, admission, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
+        this.replies = new ReplicaReplies(dispatcher);
     }
 
     /** One case for all messages: separate cases would cost each idle handle about 390 bytes. */
@@ -167,27 +155,31 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     private Behavior<HandleCommand> onCommand(HandleCommand command) {
         long now = nanoTime.getAsLong();
-        if (command instanceof Call call) {
+        if (command instanceof HandleCommand.Call call) {
             onCall(call, now);
         } else if (command instanceof Cancel cancel) {
-            onCancel(cancel, now);
-        } else if (command instanceof RequestCompleted completed) {
-            onRequestCompleted(completed, now);
-        } else if (command instanceof RequestFailed failed) {
-            onRequestFailed(failed, now);
-        } else if (command instanceof RequestRefused refused) {
-            onRequestRefused(refused, now);
-        } else if (command instanceof RequestUnknown unknown) {
-            onRequestUnknown(unknown, now);
+            if (cancel.ticket().note() instanceof Call call) {
+                dispatcher.cancel(call, now);
+            }
+        } else if (command instanceof RequestCompleted reply) {
+            expect(reply.requestId(), replies.completed(reply, () -> replicaMessages.read(reply.response()), now));
+        } else if (command instanceof RequestFailed reply) {
+            HandleLog.handlerFailed(id, reply);
+            expect(reply.requestId(), replies.failed(reply, now));
+        } else if (command instanceof RequestRefused reply) {
+            HandleLog.refused(id, reply.replica(), reply.draining());
+            expect(reply.requestId(), replies.refused(reply, now));
+        } else if (command instanceof RequestUnknown reply) {
+            expect(reply.requestId(), replies.unknown(reply.requestId(), now));
         } else if (command instanceof SlotOffered offer) {
-            dispatcher.onSlotOffered(offer, now);
+            dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
         } else if (!onLocal(command, now)) {
             return Behaviors.unhandled();
         }
         if (waitsInVain) {
             ongoing.failWaiting(notRunning(LEAVING), now);
         } else if (ongoing.hasWaiting()) {
-            dispatcher.replicas().whyNotRunning().ifPresent(why -> ongoing.failWaiting(notRunning(why), now));
+            replicas().whyNotRunning().ifPresent(why -> ongoing.failWaiting(notRunning(why), now));
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));
         reportIfAllAreAnswered();
@@ -224,116 +216,35 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         return true;
     }
 
-    private void onCall(Call call, long now) {
-        long timeout = Nanos.of(call.timeout().orElse(settings.requestTimeout()));
-        PendingRequest request = new PendingRequest(
-                call.request(), call.context(), call.chain(), call.idempotent(), call.replyTo()::tell, now, timeout);
-        call.ticket().setNote(request);
-        Optional<String> why = whyNotAccepting();
+    private void onCall(HandleCommand.Call message, long now) {
+        long timeout = Nanos.of(message.timeout().orElse(settings.requestTimeout()));
+        Call call = new Call(
+                message.request(),
+                message.context(),
+                message.chain(),
+                message.idempotent(),
+                message.replyTo()::tell,
+                now,
+                timeout);
+        message.ticket().setNote(call);
+        Optional<String> why = leaving ? Optional.of(LEAVING) : replicas().whyNotRunning();
         if (why.isPresent()) {
-            ongoing.reject(request, notRunning(why.get()), now);
-            return;
-        }
-        if (timeout == 0 || !dispatcher.sendAtOnce(request, now)) {
-            letWait(request, now);
+            ongoing.reject(call, notRunning(why.get()), now);
+        } else {
+            dispatcher.call(call, now);
         }
     }
 
-    private void onCancel(Cancel cancel, long now) {
-        if (cancel.ticket().note() instanceof PendingRequest request) {
-            dispatcher.cancel(request, now);
-        }
-    }
-
-    private void letWait(PendingRequest request, long now) {
-        boolean isMemoryFull = OngoingRequests.waitingInJvm() >= mostWaiting;
-        boolean isFirst = request.chain().rank() > ongoing.highestRank();
-        if (!ongoing.queue(
-                request, isMemoryFull ? 0 : dispatcher.replicas().limits().maxQueuedRequests(), now)) {
-            String why = isMemoryFull
-                    ? mostWaiting + " requests wait in this process already, which is the limit for its memory"
-                    : "";
-            count(isMemoryFull ? CallEvent.REFUSED_MEMORY : CallEvent.REFUSED_QUEUE_FULL);
-            ongoing.reject(request, ongoing.rejection(why), now);
-            return;
-        }
-        if (dispatcher.replicas().isEmpty() || ongoing.hasGrownALot()) {
-            registry.urgent(id.deployment());
-        }
-        if (isFirst) {
-            dispatcher.dispatch(now);
-        }
-    }
-
-    private void onRequestCompleted(RequestCompleted completed, long now) {
-        onAnswer(
-                completed.requestId(),
-                completed.inLine(),
-                completed.streaming(),
-                () -> replicaMessages.read(completed.response()),
-                now);
-    }
-
-    private void onRequestFailed(RequestFailed failed, long now) {
-        HandleLog.handlerFailed(id, failed);
-        onAnswer(
-                failed.requestId(),
-                failed.inLine(),
-                false,
-                () -> new HandlerFailed(id.deployment(), failed.errorType(), failed.message()),
-                now);
-    }
-
-    private void onAnswer(
-            long requestId, boolean inLine, boolean streaming, Supplier<RequestOutcome> outcome, long now) {
-        ReplicaLoad replica = ongoing.replicaOf(requestId);
-        if (replica == null) {
+    private void expect(long requestId, boolean wasExpected) {
+        if (!wasExpected) {
             HandleLog.unexpectedAnswer(id, requestId);
-            return;
-        }
-        if (inLine) {
-            replica.standInLine(now, Nanos.of(settings.refusalBackoffMax()));
-        } else {
-            replica.leaveLine();
-        }
-        if (streaming) {
-            ongoing.answeredWithStreams(requestId, outcome, now);
-        } else {
-            ongoing.answered(requestId, outcome, now);
-        }
-        dispatcher.onSlotFreed(now);
-    }
-
-    private void onRequestRefused(RequestRefused refused, long now) {
-        ReplicaLoad replica = ongoing.refused(refused.requestId(), now);
-        if (replica == null) {
-            HandleLog.unexpectedAnswer(id, refused.requestId());
-            return;
-        }
-        HandleLog.refused(id, refused.replica(), refused.draining());
-        if (refused.draining()) {
-            replica.drains();
-        } else if (refused.inLine()) {
-            replica.leaveLine(); // may use an offer that was missed
-            replica.standInLine(now, Nanos.of(settings.refusalBackoffMax()));
-        } else {
-            replica.refused(now, Nanos.of(settings.refusalBackoffMin()), Nanos.of(settings.refusalBackoffMax()));
-        }
-        dispatcher.replicas().whyNotRunning().ifPresent(why -> ongoing.failWaiting(notRunning(why), now));
-        dispatcher.onSlotFreed(now);
-    }
-
-    private void onRequestUnknown(RequestUnknown unknown, long now) {
-        if (ongoing.unknown(unknown.requestId(), now)) {
-            dispatcher.onSlotFreed(now);
-        } else {
-            HandleLog.unexpectedAnswer(id, unknown.requestId());
         }
     }
 
     private void onRoutesChanged(RoutesChanged changed, long now) {
-        dispatcher.use(changed.routes());
-        dispatcher.replicas().whyNotRunning().ifPresent(why -> {
+        replicaMessages.use(changed.routes());
+        dispatcher.use(changed.routes().replicas());
+        replicas().whyNotRunning().ifPresent(why -> {
             if (ongoing.hasWaiting()) {
                 HandleLog.notRunning(id, why);
                 ongoing.failWaiting(notRunning(why), now);
@@ -347,31 +258,6 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         if (lost > 0) {
             HandleLog.lostWithReplica(id, ended.replica(), lost);
             dispatcher.dispatch(now);
-        }
-    }
-
-    /** Names that the controller has not confirmed are not counted: callers can use any number of them. */
-    private void count(CallEvent event) {
-        if (dispatcher.replicas().isOfDeployment()) {
-            registry.happened(id.deployment(), event);
-        }
-    }
-
-    private final class Reporter implements OngoingRequests.Listener {
-
-        @Override
-        public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
-            TRACING.waited(context, tookNanos, waitedNanos);
-            RunningReplicas replicas = dispatcher.replicas();
-            boolean isLate =
-                    waitedNanos > replicas.limits().sloWait().map(Nanos::of).orElse(Nanos.LONGEST);
-            registry.answered(new AnsweredRequest(
-                    id.deployment(), replicas.isOfDeployment(), context, outcome, waitedNanos, tookNanos, isLate));
-        }
-
-        @Override
-        public void happened(CallEvent event) {
-            count(event);
         }
     }
 
@@ -395,14 +281,13 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private Behavior<HandleCommand> onPostStop() {
         HandleLog.stopped(id, ongoing.unanswered());
         timer.cancel();
-        ongoing.failAll(
+        dispatcher.stop(
                 begun -> new NotRunning(id.deployment(), "the handle has stopped", begun), nanoTime.getAsLong());
-        dispatcher.leave();
         return this;
     }
 
-    private Optional<String> whyNotAccepting() {
-        return leaving ? Optional.of(LEAVING) : dispatcher.replicas().whyNotRunning();
+    private RunningReplicas replicas() {
+        return ongoing.replicas();
     }
 
     private void reportIfAllAreAnswered() {

@@ -4,8 +4,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
-import io.swell.handle.routing.PendingRequest;
+import io.swell.handle.directory.Routes;
+import io.swell.handle.routing.Attempt;
+import io.swell.handle.routing.Call;
+import io.swell.handle.routing.ReplicaSender;
 import io.swell.shared.id.HandleId;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -17,11 +21,12 @@ import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Unsent;
 import java.io.NotSerializableException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
-final class ReplicaMessages {
+final class ReplicaMessages implements ReplicaSender {
 
     private static final String TOO_MUCH_WAITS =
             "large requests that wait to be sent take an eighth of this process's memory already";
@@ -32,6 +37,7 @@ final class ReplicaMessages {
     private final PayloadChannel channel;
     private final LongSupplier nanoTime;
     private final ActorRef<HandleCommand> self;
+    private Routes routes = Routes.NOT_KNOWN_YET;
 
     ReplicaMessages(ActorContext<HandleCommand> context, HandleId id, LongSupplier nanoTime) {
         this.id = id;
@@ -42,17 +48,19 @@ final class ReplicaMessages {
         this.self = context.getSelf();
     }
 
-    /**
-     * Sends a request, or returns why it cannot be sent.
-     *
-     * @param nextWaitedNanos how long the next request of this process has waited; 0 if none waits
-     */
-    Optional<RequestOutcome.Failure> execute(
-            PendingRequest request, ActorRef<ReplicaCommand> replica, long nextWaitedNanos, long nowNanos) {
+    void use(Routes newer) {
+        routes = newer;
+    }
+
+    @Override
+    public Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos) {
+        ActorRef<ReplicaCommand> replica =
+                routes.find(attempt.replica().replica()).orElseThrow();
+        Call call = attempt.call();
         try {
-            Payload payload = Payload.of(request.content());
+            Payload payload = Payload.of(call.content());
             if (replica.path().address().hasLocalScope()) {
-                format.prove(request.content());
+                format.prove(call.content());
             } else {
                 payload = payload.encode(serialization);
                 Optional<String> tooLarge = channel.whyTooLarge("request", payload);
@@ -66,23 +74,21 @@ final class ReplicaMessages {
                 }
             }
             Payload content = payload;
-            long attempt = request.id();
-            // A request that is served before older ones takes their place in the replica's queue of processes.
-            long waitedNanos = Math.max(request.waitedNanos(nowNanos), nextWaitedNanos);
+            long requestId = attempt.id();
             Unsent unsent = channel.send(
                     payload,
                     () -> new Execute(
-                            attempt,
+                            requestId,
                             content,
-                            request.remaining(nanoTime.getAsLong()),
+                            Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong())),
                             self,
                             1 + waitedNanos / 1_000,
                             nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
-                            request.context(),
-                            request.isRepeat() ? request.chain().again() : request.chain()),
+                            call.context(),
+                            attempt.isRepeat() ? call.chain().again() : call.chain()),
                     replica);
             if (unsent != null) {
-                request.waitsToBeSent(unsent::withdraw);
+                attempt.waitsToBeSent(unsent::withdraw);
             }
             return Optional.empty();
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
@@ -92,15 +98,16 @@ final class ReplicaMessages {
         }
     }
 
-    /** Returns a slot that the replica reserved: this process has no request for it. */
-    void declineSlot(ActorRef<ReplicaCommand> replica) {
-        channel.sendIfRoom(new ReplicaCommand.DeclineSlot(self), replica);
+    @Override
+    public void declineSlot(ReplicaId replica) {
+        routes.find(replica).ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.DeclineSlot(self), ref));
     }
 
-    /** Asks whether the replica has a request whose caller has given up. */
-    void abandon(PendingRequest request, ActorRef<ReplicaCommand> replica) {
-        HandleLog.abandoned(id, request.replica().replica(), request.id());
-        channel.sendIfRoom(new ReplicaCommand.Abandon(request.id(), self), replica);
+    @Override
+    public void abandon(Attempt attempt) {
+        ReplicaId replica = attempt.replica().replica();
+        HandleLog.abandoned(id, replica, attempt.id());
+        routes.find(replica).ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.Abandon(attempt.id(), self), ref));
     }
 
     /** The response, or why it cannot be decoded. */

@@ -9,6 +9,7 @@ import akka.serialization.SerializationExtension;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.Routes;
+import io.swell.handle.routing.Admission;
 import io.swell.handle.routing.CallEvent;
 import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.ReplicaLoad;
@@ -78,11 +79,10 @@ final class HandleBench implements AutoCloseable {
     private Optional<Duration> sloWait = Optional.empty();
 
     ActorRef<HandleCommand> handle() {
-        return handle(Long.MAX_VALUE);
+        return handle(new Admission(Long.MAX_VALUE));
     }
 
-    /** @param mostWaiting most requests that may wait in all handles of the JVM */
-    ActorRef<HandleCommand> handle(long mostWaiting) {
+    ActorRef<HandleCommand> handle(Admission admission) {
         return kit.spawn(HandleActor.create(
                 new HandleId(ECHO, ++lastHandle),
                 new HandleSettings(TIMEOUT, BACKOFF, BACKOFF.multipliedBy(4), ABANDON_INTERVAL, Duration.ofSeconds(1)),
@@ -90,7 +90,7 @@ final class HandleBench implements AutoCloseable {
                 new Registry(),
                 nanoTime::get,
                 new SplittableRandom(lastHandle),
-                mostWaiting));
+                admission));
     }
 
     TestProbe<ReplicaCommand> replica(String name) {

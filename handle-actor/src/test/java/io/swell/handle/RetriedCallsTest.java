@@ -129,8 +129,6 @@ class RetriedCallsTest {
 
         bench.executed("r1", "c");
         HandleBench.complete(bench.executed("r2", "b"), "done");
-        bench.settle(handle);
-        bench.advance(Duration.ofMillis(10), handle);
         bench.executed("r2", "a");
     }
 

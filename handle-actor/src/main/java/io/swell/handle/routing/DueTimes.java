@@ -5,97 +5,92 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests in order of their due time: a binary heap from which any request can be removed in O(log n). With equal
- * timeouts, the common case, requests are added in O(1).
+ * Attempts in order of their due time: a binary heap from which any attempt can be removed in O(log n). With equal
+ * timeouts, the common case, attempts are added in O(1).
  */
 final class DueTimes {
 
-    private final ArrayList<PendingRequest> heap = new ArrayList<>(0);
+    private final ArrayList<Attempt> heap = new ArrayList<>(0);
 
-    void add(PendingRequest request) {
-        if (request.duePlace >= 0) {
-            throw new IllegalStateException("this request has a due time already");
+    void add(Attempt attempt) {
+        if (attempt.duePlace >= 0) {
+            throw new IllegalStateException("this attempt has a due time already");
         }
-        heap.add(request);
-        put(request, heap.size() - 1);
-        rise(request);
+        heap.add(attempt);
+        put(attempt, heap.size() - 1);
+        rise(attempt);
     }
 
-    void remove(PendingRequest request) {
-        int place = request.duePlace;
-        if (place < 0 || heap.get(place) != request) {
-            throw new IllegalStateException("this request has no due time here");
+    void remove(Attempt attempt) {
+        int place = attempt.duePlace;
+        if (place < 0 || heap.get(place) != attempt) {
+            throw new IllegalStateException("this attempt has no due time here");
         }
-        PendingRequest last = heap.remove(heap.size() - 1);
-        request.duePlace = -1;
-        if (last != request) {
+        Attempt last = heap.remove(heap.size() - 1);
+        attempt.duePlace = -1;
+        if (last != attempt) {
             put(last, place);
             rise(last);
             sink(last);
         }
     }
 
-    /** Removes the first request that is due; null if none is. */
+    /** The attempt that is due first; null if none is due. */
     @Nullable
-    PendingRequest pollDue(long nowNanos) {
-        if (heap.isEmpty() || heap.get(0).dueNanos - nowNanos > 0) {
-            return null;
-        }
-        PendingRequest due = heap.get(0);
-        remove(due);
-        return due;
+    Attempt firstDue(long nowNanos) {
+        return heap.isEmpty() || heap.get(0).dueNanos - nowNanos > 0 ? null : heap.get(0);
     }
 
     OptionalLong next() {
         return heap.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heap.get(0).dueNanos);
     }
 
-    /** Releases memory after many requests have ended. */
+    /** Releases memory after many attempts have ended. */
     void trim() {
         heap.trimToSize();
     }
 
-    private void rise(PendingRequest request) {
-        while (request.duePlace > 0) {
-            PendingRequest parent = heap.get((request.duePlace - 1) / 2);
-            if (!isBefore(request, parent)) {
+    private void rise(Attempt attempt) {
+        while (attempt.duePlace > 0) {
+            Attempt parent = heap.get((attempt.duePlace - 1) / 2);
+            if (!isBefore(attempt, parent)) {
                 return;
             }
-            swap(request, parent);
+            swap(attempt, parent);
         }
     }
 
-    private void sink(PendingRequest request) {
-        while (2 * request.duePlace + 1 < heap.size()) {
-            PendingRequest child = earlierChild(request.duePlace);
-            if (!isBefore(child, request)) {
+    private void sink(Attempt attempt) {
+        while (2 * attempt.duePlace + 1 < heap.size()) {
+            Attempt child = earlierChild(attempt.duePlace);
+            if (!isBefore(child, attempt)) {
                 return;
             }
-            swap(child, request);
+            swap(child, attempt);
         }
     }
 
-    private PendingRequest earlierChild(int place) {
-        PendingRequest left = heap.get(2 * place + 1);
+    private Attempt earlierChild(int place) {
+        Attempt left = heap.get(2 * place + 1);
         if (2 * place + 2 == heap.size()) {
             return left;
         }
-        PendingRequest right = heap.get(2 * place + 2);
+        Attempt right = heap.get(2 * place + 2);
         return isBefore(right, left) ? right : left;
     }
 
-    private void swap(PendingRequest one, PendingRequest other) {
+    private void swap(Attempt one, Attempt other) {
         int place = one.duePlace;
         put(one, other.duePlace);
         put(other, place);
     }
 
-    private void put(PendingRequest request, int place) {
-        heap.set(place, request);
-        request.duePlace = place;
+    private void put(Attempt attempt, int place) {
+        heap.set(place, attempt);
+        attempt.duePlace = place;
     }
 
-    private static boolean isBefore(PendingRequest one, PendingRequest other) {
+    private static boolean isBefore(Attempt one, Attempt other) {
         return one.dueNanos - other.dueNanos < 0;
     }
 }

@@ -1,6 +1,8 @@
 package io.swell.handle.routing;
 
 import io.swell.shared.id.ReplicaId;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public final class ReplicaLoad {
     private volatile @Nullable CallCounts counts;
 
     private long pauseNanos;
+
+    /** Handles with attempts that are parked for this replica. */
+    private volatile Set<WaitingLine.Waiter> parked = Set.of();
 
     /** Until when the replica is not asked for a spare slot; null if it has never refused one. */
     private volatile @Nullable Long sparePauseEndNanos;
@@ -114,6 +119,26 @@ public final class ReplicaLoad {
             reserved.getAndIncrement();
             throw new IllegalStateException("replica " + replica + " has no slot to release");
         }
+        wakeParked();
+    }
+
+    /** Wakes the handle once, when the replica may next have room. The end of a pause by time wakes none. */
+    synchronized void wakeOnRoom(WaitingLine.Waiter handle) {
+        Set<WaitingLine.Waiter> handles = parked.isEmpty() ? new HashSet<>() : parked;
+        handles.add(handle);
+        parked = handles;
+    }
+
+    private void wakeParked() {
+        if (!parked.isEmpty()) {
+            takeParked().forEach(WaitingLine.Waiter::wake);
+        }
+    }
+
+    private synchronized Set<WaitingLine.Waiter> takeParked() {
+        Set<WaitingLine.Waiter> handles = parked;
+        parked = Set.of();
+        return handles;
     }
 
     /**
@@ -165,6 +190,7 @@ public final class ReplicaLoad {
         pauseNanos = 0;
         paused = false;
         offered = 0;
+        wakeParked();
     }
 
     /** The replica accepts no new requests any more. */
@@ -183,6 +209,7 @@ public final class ReplicaLoad {
 
     public void setReachable(boolean reachable) {
         this.reachable = reachable;
+        wakeParked();
     }
 
     boolean isReachable() {

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.routing.Attempt.Stage;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
@@ -26,39 +27,41 @@ final class RetryPolicy {
     }
 
     /** Whether an attempt that is at a replica may be followed by another one. */
-    static boolean allows(PendingRequest attempt, CallEvent reason, RunningReplicas running, long nowNanos) {
-        if (attempt.remainingNanos(nowNanos) <= 0
-                || attempt.chain().repeated()
+    static boolean allows(Attempt attempt, CallEvent reason, RunningReplicas running, long nowNanos) {
+        Call call = attempt.call();
+        if (call.remainingNanos(nowNanos) <= 0
+                || call.chain().repeated()
                 || running.limits().routing().retryBudget() == 0
-                || attempt.others().stream()
-                        .anyMatch(other -> !other.isRunning() || other.replica().isReachable())) {
+                || call.openBeside(attempt).stream().anyMatch(other -> other.stage == Stage.WAITING || runs(other))) {
             return false;
         }
         if (reason == CallEvent.RETRY_TRY_AGAIN) {
-            return running.replicas().stream().anyMatch(replica -> replica.isUsable() && !attempt.hasTried(replica));
+            return running.replicas().stream().anyMatch(replica -> replica.isUsable() && !call.hasTried(replica));
         }
-        return isIdempotent(attempt, running) && (attempt.attempts == null || attempt.attempts.runs() < MOST_RUNS);
+        return isIdempotent(call, running) && call.runs() < MOST_RUNS;
     }
 
     /**
      * Whether the caller of a failed attempt waits for another one. An error of the handler is an answer, unless an attempt
      * that runs may be about to bring a better one.
      */
-    static boolean awaitsOthers(PendingRequest failed, RequestOutcome.Failure failure) {
+    static boolean awaitsOthers(Attempt failed, RequestOutcome.Failure failure) {
         boolean isAnswer = reasonFor(failure) == null && failure.begun();
-        return failed.others().stream()
-                .anyMatch(other ->
-                        !isAnswer || (other.isRunning() && other.replica().isReachable()));
+        return failed.call().openBeside(failed).stream().anyMatch(other -> !isAnswer || runs(other));
     }
 
-    /** After which time at its replica an attempt is hedged; 0 for never. */
-    static long hedgeAfterNanos(PendingRequest attempt, RunningReplicas running) {
-        return isIdempotent(attempt, running) && attempt.attempts == null
+    /** After which time at its replica the call's attempt is hedged; 0 for never. */
+    static long hedgeAfterNanos(Call call, RunningReplicas running) {
+        return isIdempotent(call, running) && !call.isRepeated()
                 ? running.history().times().hedgeNanos()
                 : 0;
     }
 
-    private static boolean isIdempotent(PendingRequest attempt, RunningReplicas running) {
-        return attempt.isIdempotent() || running.limits().routing().idempotent();
+    private static boolean runs(Attempt attempt) {
+        return attempt.stage == Stage.SENT && attempt.replica().isReachable();
+    }
+
+    private static boolean isIdempotent(Call call, RunningReplicas running) {
+        return call.isIdempotent() || running.limits().routing().idempotent();
     }
 }

@@ -87,16 +87,23 @@ public record RunningReplicas(
     }
 
     /** Counts how an attempt ended at its replica: for a canary, the response times and outliers. */
-    void record(PendingRequest attempt, Result result, long nowNanos) {
+    void record(Attempt attempt, Result result, long nowNanos) {
         long took = nowNanos - attempt.sentNanos;
         attempt.replica().ended(result != Result.ANSWERED);
         // Without the attempts that a hedge overtook, the percentile would fall with each hedge.
-        if (result == Result.ANSWERED || (result == Result.UNANSWERED && attempt.attempts != null)) {
+        if (result == Result.ANSWERED
+                || (result == Result.UNANSWERED && attempt.call().isRepeated())) {
             history.times().add(took);
         }
         if (avoidsOutliers()) {
             attempt.replica().score().add(result, took);
         }
+    }
+
+    /** Whether a call that has waited so long counts as late. */
+    public boolean isOverSlo(long waitedNanos) {
+        return limits.sloWait().isPresent()
+                && waitedNanos > Nanos.of(limits.sloWait().get());
     }
 
     boolean avoidsOutliers() {
@@ -117,17 +124,21 @@ public record RunningReplicas(
                 : Optional.of(Duration.ofMillis(Math.max(1, Math.round(requests * responseNanos / slots / 1e6))));
     }
 
-    /** When to check again for a replica that takes this request; empty if only the end of another one makes room. */
-    public OptionalLong nextTry(PendingRequest request, long nowNanos) {
-        return request.chain().spareSlots() > 0
+    /** When to check again for a replica that takes this call; empty if only the end of another one makes room. */
+    OptionalLong nextTry(Call call, long nowNanos) {
+        return call.chain().spareSlots() > 0
                 ? OptionalLong.of(nowNanos + ReplicaLoad.SHORTEST_PAUSE_NANOS)
-                : nextTry(nowNanos);
+                : nextTry(replicas.stream(), nowNanos);
     }
 
-    /** When to check again for a replica that takes a request; empty if all slots are taken. */
-    public OptionalLong nextTry(long nowNanos) {
+    /** The same for parked attempts. */
+    OptionalLong nextTry(List<CallQueue.Parked> parked, long nowNanos) {
+        return nextTry(parked.stream().flatMap(group -> group.replicas().stream()), nowNanos);
+    }
+
+    private OptionalLong nextTry(Stream<ReplicaLoad> awaited, long nowNanos) {
         int max = limits.maxOngoingRequests();
-        return replicas.stream()
+        return awaited
                 .filter(replica -> replica.couldHaveRoom(max))
                 .mapToLong(replica -> replica.nextTryNanos(nowNanos) - nowNanos)
                 .min()

@@ -1,7 +1,7 @@
 /**
- * Internal. Chooses replicas for requests, queues requests, and tracks each until it has ended. No Akka, no clock. Read {@link
- * io.swell.handle.routing.OngoingRequests} first, then {@link io.swell.handle.routing.PowerOfTwoChoices} and {@link
- * io.swell.handle.routing.WaitingLine}.
+ * Internal. The decisions of a handle: no Akka, no clock. Read {@link io.swell.handle.routing.Call} and {@link
+ * io.swell.handle.routing.Attempt} first. {@link io.swell.handle.routing.RequestDispatcher} decides when an attempt is sent,
+ * {@link io.swell.handle.routing.ReplicaPicker} where to, and {@link io.swell.handle.routing.OngoingRequests} how its call ends.
  */
 @NullMarked
 package io.swell.handle.routing;

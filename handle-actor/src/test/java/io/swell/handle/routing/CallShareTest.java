@@ -68,7 +68,7 @@ class CallShareTest {
     }
 
     private static Optional<ReplicaLoad> choose(RunningReplicas running) {
-        return PowerOfTwoChoices.choose(running, Loads.request(), 0, new SplittableRandom(1));
+        return Loads.pick(running, 0, new SplittableRandom(1));
     }
 
     private RunningReplicas running(CallShare share) {

@@ -3,13 +3,12 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.swell.shared.trace.CallChain;
-import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,28 +19,28 @@ class DueTimesTest {
 
     @Test
     void nothingIsDueBeforeItsTime() {
-        PendingRequest request = dueAt(10);
+        Attempt request = dueAt(10);
         dueTimes.add(request);
-        assertThat(dueTimes.pollDue(9)).isNull();
+        assertThat(pollDue(9)).isNull();
         assertThat(dueTimes.next()).hasValue(10);
-        assertThat(dueTimes.pollDue(10)).isSameAs(request);
+        assertThat(pollDue(10)).isSameAs(request);
         assertThat(dueTimes.next()).isEmpty();
     }
 
     @Test
     void orderHoldsAcrossTheOverflowOfTheClock() {
-        PendingRequest before = dueAt(Long.MAX_VALUE - 1);
-        PendingRequest after = dueAt(Long.MIN_VALUE + 1);
+        Attempt before = dueAt(Long.MAX_VALUE - 1);
+        Attempt after = dueAt(Long.MIN_VALUE + 1);
         dueTimes.add(after);
         dueTimes.add(before);
-        assertThat(dueTimes.pollDue(Long.MAX_VALUE)).isSameAs(before);
-        assertThat(dueTimes.pollDue(Long.MAX_VALUE)).isNull();
-        assertThat(dueTimes.pollDue(Long.MIN_VALUE + 1)).isSameAs(after);
+        assertThat(pollDue(Long.MAX_VALUE)).isSameAs(before);
+        assertThat(pollDue(Long.MAX_VALUE)).isNull();
+        assertThat(pollDue(Long.MIN_VALUE + 1)).isSameAs(after);
     }
 
     @Test
     void refusesDuplicateAndUnknownEntries() {
-        PendingRequest request = dueAt(1);
+        Attempt request = dueAt(1);
         assertThatThrownBy(() -> dueTimes.remove(request)).isInstanceOf(IllegalStateException.class);
         dueTimes.add(request);
         assertThatThrownBy(() -> dueTimes.add(request)).isInstanceOf(IllegalStateException.class);
@@ -51,17 +50,17 @@ class DueTimesTest {
     @ValueSource(longs = {21, 22, 23})
     void returnsDueEntriesInOrderWhileOthersLeave(long seed) {
         RandomGenerator chance = new SplittableRandom(seed);
-        List<PendingRequest> model = new ArrayList<>();
+        List<Attempt> model = new ArrayList<>();
         for (long now = 0; now < 5_000; now++) {
             if (chance.nextInt(3) > 0) {
-                PendingRequest fresh = dueAt(now + chance.nextInt(200));
+                Attempt fresh = dueAt(now + chance.nextInt(200));
                 dueTimes.add(fresh);
                 model.add(fresh);
             }
             if (!model.isEmpty() && chance.nextInt(4) == 0) {
                 dueTimes.remove(model.remove(chance.nextInt(model.size())));
             }
-            for (PendingRequest due = dueTimes.pollDue(now); due != null; due = dueTimes.pollDue(now)) {
+            for (Attempt due = pollDue(now); due != null; due = pollDue(now)) {
                 long earliest = model.stream().mapToLong(r -> r.dueNanos).min().orElseThrow();
                 assertThat(due.dueNanos).as("at %d", now).isEqualTo(earliest).isLessThanOrEqualTo(now);
                 assertThat(model.remove(due)).isTrue();
@@ -72,7 +71,17 @@ class DueTimesTest {
         assertThat(dueTimes.next().orElse(-1)).isEqualTo(model.isEmpty() ? -1 : model.get(0).dueNanos);
     }
 
-    private static PendingRequest dueAt(long nanos) {
-        return new PendingRequest("r", CallContext.NONE, CallChain.NONE, false, outcome -> {}, nanos - 1, 1);
+    private @Nullable Attempt pollDue(long now) {
+        Attempt due = dueTimes.firstDue(now);
+        if (due != null) {
+            dueTimes.remove(due);
+        }
+        return due;
+    }
+
+    private static Attempt dueAt(long nanos) {
+        Attempt attempt = Loads.call(0, 0, 1).newAttempt();
+        attempt.dueNanos = nanos;
+        return attempt;
     }
 }

@@ -7,8 +7,8 @@ import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Replicas and tables for tests. */
@@ -42,13 +42,21 @@ final class Loads {
         }
     }
 
-    static PendingRequest request() {
-        return new PendingRequest("request", CallContext.NONE, CallChain.NONE, false, outcome -> {}, 0, 1);
+    static Call call(int priority, long arrivedNanos, long timeoutNanos) {
+        return new Call(
+                "request",
+                CallContext.NONE,
+                CallChain.NONE.withPriority(priority),
+                false,
+                outcome -> {},
+                arrivedNanos,
+                timeoutNanos);
     }
 
-    static PendingRequest assignNext(OngoingRequests ongoing, ReplicaLoad replica, long sloWaitNanos, long now) {
-        PendingRequest next = Objects.requireNonNull(ongoing.next(now));
-        ongoing.assignWaiting(next, replica, sloWaitNanos, now);
-        return next;
+    /** The replica at which a new call gets a slot. */
+    static Optional<ReplicaLoad> pick(RunningReplicas running, long now, RandomGenerator random) {
+        return ReplicaPicker.pick(running, call(0, now, 1), now, random) instanceof ReplicaPicker.Slot slot
+                ? Optional.of(slot.replica())
+                : Optional.empty();
     }
 }

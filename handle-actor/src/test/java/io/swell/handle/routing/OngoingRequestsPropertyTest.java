@@ -22,7 +22,6 @@ import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,20 +47,17 @@ class OngoingRequestsPropertyTest {
     private static final int MAX_QUEUED = 8;
     private static final long TICK = 10_000_000;
 
-    private final Set<CallEvent> events = EnumSet.noneOf(CallEvent.class);
-    private final LoadMeter meter = new LoadMeter(0);
-    private final OngoingRequests ongoing =
-            new OngoingRequests(Loads.ECHO, meter, 7 * TICK, new OngoingRequests.Listener() {
-                @Override
-                public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {}
-
-                @Override
-                public void happened(CallEvent event) {
-                    events.add(event);
-                }
-            });
+    private final DrivenHandle handle = new DrivenHandle() {
+        @Override
+        public Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos) {
+            return transport.nextInt(50) == 0 ? Optional.of(new HandlerFailed(Loads.ECHO, "T", "m")) : sent(attempt);
+        }
+    };
+    private final RandomGenerator transport = new SplittableRandom(1);
+    private final LoadMeter meter = handle.meter;
+    private final OngoingRequests ongoing = handle.ongoing;
     private final CallHistory history = new CallHistory();
-    private RunningReplicas table = RunningReplicas.NOT_KNOWN_YET;
+    private RunningReplicas table = Loads.table(MAX_ONGOING, List.of());
 
     /** By call, the attempts that were sent and neither refused nor declined. */
     private final Map<Object, Set<Long>> runs = new HashMap<>();
@@ -71,7 +67,7 @@ class OngoingRequestsPropertyTest {
     /** Every id ever used, so that answers also come twice, late and from replicas that ended. */
     private final List<Long> ids = new ArrayList<>();
 
-    private final List<PendingRequest> requests = new ArrayList<>();
+    private final List<Call> requests = new ArrayList<>();
     private int replicasMade = 4;
     private int refusals;
     private long now;
@@ -80,7 +76,6 @@ class OngoingRequestsPropertyTest {
     @ValueSource(longs = {101, 102, 103, 104, 105, 106, 107, 108})
     void everyRequestEndsOnceAndTheCountsAgreeAtEveryStep(long seed) {
         RandomGenerator chance = new SplittableRandom(seed);
-        arrive(chance);
         for (int step = 0; step < STEPS; step++) {
             now += chance.nextInt(4) * TICK;
             table = new RunningReplicas(
@@ -96,7 +91,7 @@ class OngoingRequestsPropertyTest {
                     table.line(),
                     history,
                     null);
-            ongoing.use(table);
+            handle.route(table, now);
             step(chance);
             checkCounts("seed " + seed + " step " + step);
         }
@@ -132,7 +127,7 @@ class OngoingRequestsPropertyTest {
                         ReplicaDied.class);
         assertThat(outcomes.get(Completed.class)).isGreaterThan(answersByRequest.size() / 10L);
         assertThat(refusals).isGreaterThan(STEPS / 100);
-        assertThat(events)
+        assertThat(handle.events)
                 .contains(
                         CallEvent.HEDGE,
                         CallEvent.RETRY_REPLICA_LOST,
@@ -142,14 +137,9 @@ class OngoingRequestsPropertyTest {
 
     private void step(RandomGenerator chance) {
         switch (chance.nextInt(18)) {
-            case 0, 1, 2, 3 -> arrive(chance);
-            case 4, 5, 6, 7 -> assign(chance);
-            case 8, 9, 10, 11 -> answer(anyId(chance), anyOutcome(chance));
-            case 12 -> refuse(anyId(chance));
-            case 13, 14 ->
-                ongoing.expire(now, "").stream()
-                        .filter(PendingRequest::isRunning)
-                        .forEach(slow -> hedge(slow, chance));
+            case 0, 1, 2, 3, 4, 5 -> arrive(chance);
+            case 6, 7, 8, 9, 10, 11, 12, 13 -> answer(anyId(chance), chance);
+            case 14 -> refuse(anyId(chance));
             case 15 -> {
                 replicas.get(chance.nextInt(replicas.size())).setReachable(chance.nextInt(4) > 0);
                 ongoing.retryUnreachable(now);
@@ -166,18 +156,21 @@ class OngoingRequestsPropertyTest {
                 assertThat(dead.reserved()).isZero();
                 replicas.add(Loads.replica(replicasMade++));
             }
-            case 3 -> ongoing.unsendable(anyId(chance), new HandlerFailed(Loads.ECHO, "T", "m"), now);
-            case 4 -> ongoing.failWaiting(new NotRunning(Loads.ECHO, "unhealthy"), now);
-            case 5 -> ongoing.cancel(requests.get(Math.max(0, requests.size() - 1 - chance.nextInt(12))), now);
-            case 6 -> ongoing.answeredWithStreams(anyId(chance), () -> new Completed("stream"), now);
-            default -> ongoing.unknown(anyId(chance), now);
+            case 3, 4 -> ongoing.failWaiting(new NotRunning(Loads.ECHO, "unhealthy"), now);
+            case 5 ->
+                requests.stream()
+                        .skip(Math.max(0, requests.size() - 1 - chance.nextInt(12)))
+                        .findFirst()
+                        .ifPresent(call -> handle.dispatcher.cancel(call, now));
+            case 6 -> handle.complete(anyId(chance), "stream", true, now);
+            default -> handle.replies.unknown(anyId(chance), now);
         }
     }
 
     private void arrive(RandomGenerator chance) {
         List<RequestOutcome> answers = new ArrayList<>();
         answersByRequest.add(answers);
-        PendingRequest request = new PendingRequest(
+        Call request = new Call(
                 requests.size(),
                 CallContext.NONE,
                 CallChain.NONE.withPriority(chance.nextInt(-1, 2)),
@@ -186,55 +179,39 @@ class OngoingRequestsPropertyTest {
                 now,
                 (1 + chance.nextInt(100)) * TICK);
         requests.add(request);
-        if (!ongoing.queue(request, MAX_QUEUED, now)) {
-            ongoing.reject(request, new Rejected(Loads.ECHO, MAX_QUEUED), now);
-        }
-    }
-
-    private void assign(RandomGenerator chance) {
-        PendingRequest next = ongoing.next(now);
-        if (next != null) {
-            PowerOfTwoChoices.choose(table, next, now, chance)
-                    .ifPresentOrElse(
-                            replica -> {
-                                ongoing.assignWaiting(next, replica, 5 * TICK, now);
-                                sent(next, chance);
-                            },
-                            () -> ongoing.postpone(next, now));
-        }
-    }
-
-    private void hedge(PendingRequest slow, RandomGenerator chance) {
-        PowerOfTwoChoices.choose(table, slow, now, chance).ifPresent(replica -> {
-            PendingRequest hedge = ongoing.hedge(slow, replica, now);
-            if (hedge == null) {
-                replica.release();
-            } else {
-                sent(hedge, chance);
-            }
-        });
+        handle.dispatcher.call(request, now);
     }
 
     /** Some messages wait for their connection, and can be taken back. */
-    private void sent(PendingRequest attempt, RandomGenerator chance) {
+    private Optional<RequestOutcome.Failure> sent(Attempt attempt) {
         long id = attempt.id();
         ids.add(id);
-        Set<Long> ofCall = runs.computeIfAbsent(attempt.content(), call -> new HashSet<>());
+        Set<Long> ofCall = runs.computeIfAbsent(attempt.call().content(), call -> new HashSet<>());
         ofCall.add(id);
-        assertThat(ofCall).hasSizeLessThanOrEqualTo(attempt.isIdempotent() ? 3 : 1);
-        boolean waits = chance.nextInt(10) == 0;
+        assertThat(ofCall).hasSizeLessThanOrEqualTo(attempt.call().isIdempotent() ? 3 : 1);
+        boolean waits = transport.nextInt(10) == 0;
         attempt.waitsToBeSent(() -> waits && ofCall.remove(id));
+        return Optional.empty();
     }
 
-    private void answer(long id, RequestOutcome outcome) {
-        if (ongoing.answered(id, () -> outcome, now) && isRetryable(outcome)) {
-            runs.values().forEach(ofCall -> ofCall.remove(id));
+    private void answer(long id, RandomGenerator chance) {
+        switch (chance.nextInt(8)) {
+            case 0 -> handle.fail(id, "T", now);
+            case 1 -> {
+                didNotRun(id);
+                handle.fail(id, HandlerFailed.TRY_AGAIN, now);
+            }
+            default -> handle.complete(id, "done", false, now);
         }
     }
 
     private void refuse(long id) {
-        if (ongoing.refused(id, now) != null) {
-            refusals++;
+        didNotRun(id);
+        refusals += handle.refuse(id, now) ? 1 : 0;
+    }
+
+    private void didNotRun(long id) {
+        if (ongoing.attempts.find(id) != null) {
             runs.values().forEach(ofCall -> ofCall.remove(id));
         }
     }
@@ -252,12 +229,6 @@ class OngoingRequestsPropertyTest {
         return ids.get(ids.size() - 1 - back);
     }
 
-    private static RequestOutcome anyOutcome(RandomGenerator chance) {
-        return chance.nextInt(4) == 0
-                ? new HandlerFailed(Loads.ECHO, chance.nextBoolean() ? "T" : HandlerFailed.TRY_AGAIN, "m")
-                : new Completed("done");
-    }
-
     private void checkCounts(String when) {
         LoadSnapshot load = meter.read(now);
         int reserved = replicas.stream().mapToInt(ReplicaLoad::reserved).sum();
@@ -269,6 +240,6 @@ class OngoingRequestsPropertyTest {
                 .isBetween((long) ongoing.unanswered(), (long) load.ongoing());
         long unanswered = answersByRequest.stream().filter(List::isEmpty).count();
         assertThat(ongoing.unanswered()).as("unanswered, %s", when).isEqualTo((int) unanswered);
-        assertThat(ongoing.nextDue().isPresent()).as("due, %s", when).isEqualTo(load.ongoing() > 0);
+        assertThat(handle.dispatcher.nextDue().isPresent()).as("due, %s", when).isEqualTo(load.ongoing() > 0);
     }
 }

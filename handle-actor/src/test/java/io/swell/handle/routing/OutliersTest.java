@@ -30,8 +30,7 @@ class OutliersTest {
 
     /** The replicas in the order in which they get requests, until none is chosen. */
     private List<Integer> chosen(long now) {
-        List<ReplicaLoad> chosen = Stream.generate(
-                        () -> PowerOfTwoChoices.choose(table, Loads.request(), now, new SplittableRandom(1)))
+        List<ReplicaLoad> chosen = Stream.generate(() -> Loads.pick(table, now, new SplittableRandom(1)))
                 .limit(3)
                 .flatMap(Optional::stream)
                 .toList();

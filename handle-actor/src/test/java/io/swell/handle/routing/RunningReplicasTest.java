@@ -44,13 +44,14 @@ class RunningReplicasTest {
         replicas.get(3).drains();
         RunningReplicas table = Loads.table(1, replicas);
 
-        assertThat(table.nextTry(1)).hasValue(20);
-        assertThat(table.nextTry(20)).hasValue(50);
-        assertThat(table.nextTry(50)).hasValue(10_000_050); // a connection without room is checked every 10 ms
+        assertThat(table.nextTry(Loads.call(0, 0, 1), 1)).hasValue(20);
+        assertThat(table.nextTry(Loads.call(0, 0, 1), 20)).hasValue(50);
+        assertThat(table.nextTry(Loads.call(0, 0, 1), 50))
+                .hasValue(10_000_050); // a connection without room is checked every 10 ms
         Loads.fill(replicas.get(0), 1);
         Loads.fill(replicas.get(1), 1);
         Loads.fill(replicas.get(4), 1);
-        assertThat(table.nextTry(50)).isEmpty();
+        assertThat(table.nextTry(Loads.call(0, 0, 1), 50)).isEmpty();
     }
 
     @Test

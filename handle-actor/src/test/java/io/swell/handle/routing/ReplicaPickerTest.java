@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PowerOfTwoChoicesTest {
+class ReplicaPickerTest {
 
     private static final int MAX = 4;
     private static final long NOW = 1_000;
@@ -19,8 +19,7 @@ class PowerOfTwoChoicesTest {
 
     @Test
     void choosesNoReplicaIfNoneRuns() {
-        assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, List.of()), Loads.request(), NOW, random))
-                .isEmpty();
+        assertThat(Loads.pick(Loads.table(MAX, List.of()), NOW, random)).isEmpty();
     }
 
     @ParameterizedTest(name = "the only one of {0} with room is found")
@@ -32,11 +31,9 @@ class PowerOfTwoChoicesTest {
         free.release();
         RunningReplicas table = Loads.table(MAX, replicas);
 
-        assertThat(PowerOfTwoChoices.choose(table, Loads.request(), NOW, random))
-                .containsSame(free);
+        assertThat(Loads.pick(table, NOW, random)).containsSame(free);
         assertThat(free.reserved()).as("the slot is taken").isEqualTo(MAX);
-        assertThat(PowerOfTwoChoices.choose(table, Loads.request(), NOW, random))
-                .isEmpty();
+        assertThat(Loads.pick(table, NOW, random)).isEmpty();
     }
 
     @Test
@@ -44,8 +41,7 @@ class PowerOfTwoChoicesTest {
         List<ReplicaLoad> two = Loads.replicas(2);
         Loads.fill(two.get(0), 2);
         for (int i = 0; i < 2; i++) {
-            assertThat(PowerOfTwoChoices.choose(Loads.table(MAX, two), Loads.request(), NOW, random))
-                    .containsSame(two.get(1));
+            assertThat(Loads.pick(Loads.table(MAX, two), NOW, random)).containsSame(two.get(1));
         }
     }
 
@@ -54,7 +50,7 @@ class PowerOfTwoChoicesTest {
         List<ReplicaLoad> replicas = Loads.replicas(10);
         RunningReplicas table = Loads.table(1_000, replicas);
         for (int i = 0; i < 1_000; i++) {
-            PowerOfTwoChoices.choose(table, Loads.request(), NOW, random);
+            Loads.pick(table, NOW, random);
         }
         assertThat(replicas)
                 .allSatisfy(replica -> assertThat(replica.reserved()).isBetween(90, 110));
@@ -66,7 +62,7 @@ class PowerOfTwoChoicesTest {
         Loads.fill(replicas.get(1), 1_000);
         RunningReplicas table = Loads.table(1_000, replicas);
         for (int i = 0; i < 900; i++) {
-            PowerOfTwoChoices.choose(table, Loads.request(), NOW, random);
+            Loads.pick(table, NOW, random);
         }
         assertThat(List.of(replicas.get(0), replicas.get(2), replicas.get(3)))
                 .allSatisfy(replica -> assertThat(replica.reserved()).isBetween(280, 320));
@@ -83,8 +79,7 @@ class PowerOfTwoChoicesTest {
             List<ReplicaLoad> withRoom =
                     replicas.stream().filter(r -> r.hasRoom(MAX, NOW)).toList();
 
-            Optional<ReplicaLoad> chosen =
-                    PowerOfTwoChoices.choose(Loads.table(MAX, replicas), Loads.request(), NOW, chance);
+            Optional<ReplicaLoad> chosen = Loads.pick(Loads.table(MAX, replicas), NOW, chance);
 
             assertThat(chosen.isPresent()).as("round %d", round).isEqualTo(!withRoom.isEmpty());
             chosen.ifPresent(replica -> assertThat(withRoom).contains(replica));

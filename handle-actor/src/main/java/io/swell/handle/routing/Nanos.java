@@ -1,9 +1,9 @@
-package io.swell.handle;
+package io.swell.handle.routing;
 
 import java.time.Duration;
 
 /** Durations as nanoseconds that can be added to {@link System#nanoTime()} without overflow. */
-final class Nanos {
+public final class Nanos {
 
     /** About 146 years, which means never. */
     static final long LONGEST = Long.MAX_VALUE / 2;
@@ -12,7 +12,7 @@ final class Nanos {
 
     private Nanos() {}
 
-    static long of(Duration duration) {
+    public static long of(Duration duration) {
         if (duration.compareTo(LONGEST_DURATION) >= 0) {
             return LONGEST;
         }

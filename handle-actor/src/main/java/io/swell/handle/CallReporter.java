@@ -1,0 +1,44 @@
+package io.swell.handle;
+
+import io.swell.handle.routing.CallEvent;
+import io.swell.handle.routing.CallListener;
+import io.swell.handle.routing.RunningReplicas;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.Tracing;
+import java.util.function.Supplier;
+
+/** Passes what happens to the calls of a handle on to traces, metrics and load reports. */
+record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<RunningReplicas> replicas)
+        implements CallListener {
+
+    private static final Tracing TRACING = Tracing.ofProcess();
+
+    @Override
+    public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
+        TRACING.waited(context, tookNanos, waitedNanos);
+        RunningReplicas running = replicas.get();
+        registry.answered(new AnsweredRequest(
+                deployment,
+                running.isOfDeployment(),
+                context,
+                outcome,
+                waitedNanos,
+                tookNanos,
+                running.isOverSlo(waitedNanos)));
+    }
+
+    /** Names that the controller has not confirmed are not counted: callers can use any number of them. */
+    @Override
+    public void happened(CallEvent event) {
+        if (replicas.get().isOfDeployment()) {
+            registry.happened(deployment, event);
+        }
+    }
+
+    @Override
+    public void needsReplicas() {
+        registry.urgent(deployment);
+    }
+}

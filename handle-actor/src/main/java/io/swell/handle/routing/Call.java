@@ -1,0 +1,172 @@
+package io.swell.handle.routing;
+
+import io.swell.handle.routing.Attempt.Stage;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.Cancelled;
+import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A caller's request, from its arrival at the handle until its one answer. It has one {@link Attempt}, and one more for each
+ * retry or hedge.
+ */
+public final class Call {
+
+    /** Value of {@link #queuedNanos} while the call has no replica. */
+    static final long STILL_QUEUED = -1;
+
+    private final Object content;
+    private final CallContext context;
+    private final CallChain chain;
+    private final boolean idempotent;
+    private final Consumer<RequestOutcome> caller;
+    private final long arrivedNanos;
+    private final long deadlineNanos;
+    private @Nullable Attempt latest;
+    private boolean answered;
+
+    /** How long it waited for its first replica. */
+    long queuedNanos = STILL_QUEUED;
+
+    /** Whether the meter has counted it as over the SLO. */
+    boolean countedLate;
+
+    /** A call that arrives now. */
+    public Call(
+            Object content,
+            CallContext context,
+            CallChain chain,
+            boolean idempotent,
+            Consumer<RequestOutcome> caller,
+            long nowNanos,
+            long timeoutNanos) {
+        this.content = content;
+        this.context = context;
+        this.chain = chain;
+        this.idempotent = idempotent;
+        this.caller = caller;
+        this.arrivedNanos = nowNanos;
+        this.deadlineNanos = nowNanos + timeoutNanos;
+    }
+
+    public Object content() {
+        return content;
+    }
+
+    public CallContext context() {
+        return context;
+    }
+
+    public CallChain chain() {
+        return chain;
+    }
+
+    int rank() {
+        return chain.rank();
+    }
+
+    boolean isIdempotent() {
+        return idempotent;
+    }
+
+    long arrivedNanos() {
+        return arrivedNanos;
+    }
+
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    long timeoutNanos() {
+        return deadlineNanos - arrivedNanos;
+    }
+
+    Duration timeout() {
+        return Duration.ofNanos(timeoutNanos());
+    }
+
+    /** Time until the caller's timeout; not positive afterwards. */
+    public long remainingNanos(long nowNanos) {
+        return deadlineNanos - nowNanos;
+    }
+
+    long ageNanos(long nowNanos) {
+        return nowNanos - arrivedNanos;
+    }
+
+    Attempt newAttempt() {
+        latest = new Attempt(this, latest);
+        return latest;
+    }
+
+    /** Whether it has been retried or hedged. */
+    boolean isRepeated() {
+        return latest != null && latest.isRepeat();
+    }
+
+    /** Latest first. */
+    Stream<Attempt> attempts() {
+        return Stream.iterate(latest, Objects::nonNull, Attempt::earlier);
+    }
+
+    /** The attempts beside this one that may still answer the caller. */
+    List<Attempt> openBeside(Attempt attempt) {
+        return isRepeated()
+                ? attempts().filter(other -> other != attempt && other.isOpen()).toList()
+                : List.of();
+    }
+
+    /** Whether this replica has or had one of its attempts. */
+    boolean hasTried(ReplicaLoad replica) {
+        for (Attempt attempt = latest; attempt != null; attempt = attempt.earlier()) {
+            if (attempt.replica == replica) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Number of attempts, without those that handlers declined. */
+    long runs() {
+        return attempts()
+                .filter(attempt -> attempt.failure == null || attempt.failure.begun())
+                .count();
+    }
+
+    /** The outcome for the caller. It says that the request has not begun only if that holds for all attempts. */
+    RequestOutcome overall(RequestOutcome last) {
+        if (!isRepeated() || !(last instanceof RequestOutcome.Failure failure) || failure.begun()) {
+            return last;
+        }
+        RequestOutcome.Failure begun = attempts()
+                .map(attempt -> attempt.failure)
+                .filter(earlier -> earlier != null && earlier.begun())
+                .findFirst()
+                .orElse(null);
+        if (begun == null && attempts().noneMatch(attempt -> attempt.stage == Stage.SENT)) {
+            return last;
+        }
+        if (last instanceof Expired expired) {
+            return new Expired(expired.deployment(), expired.timeout(), true, expired.why());
+        }
+        if (last instanceof Cancelled cancelled) {
+            return new Cancelled(cancelled.deployment(), true);
+        }
+        return Objects.requireNonNullElse(begun, last);
+    }
+
+    void answer(RequestOutcome outcome) {
+        if (answered) {
+            throw new IllegalStateException("a caller is answered once; a second answer was: " + outcome);
+        }
+        answered = true;
+        caller.accept(outcome);
+    }
+}

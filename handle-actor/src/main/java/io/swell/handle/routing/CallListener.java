@@ -1,0 +1,23 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+
+/** Receives the end of each call, once, and the events on its way. */
+@FunctionalInterface
+public interface CallListener {
+
+    /**
+     * A caller has been answered.
+     *
+     * @param context went along with the request
+     * @param waitedNanos until its first replica was chosen, or all of its time if it had none
+     * @param tookNanos since its arrival
+     */
+    void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos);
+
+    default void happened(CallEvent event) {}
+
+    /** A new call waits, and its deployment has no replica or its load has grown much. */
+    default void needsReplicas() {}
+}

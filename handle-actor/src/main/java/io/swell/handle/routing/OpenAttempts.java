@@ -1,0 +1,159 @@
+package io.swell.handle.routing;
+
+import io.swell.handle.routing.Attempt.Due;
+import io.swell.handle.routing.Attempt.Stage;
+import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts of a handle that have not ended. It moves them between their stages, and keeps the queue, their slots, their due
+ * times and the meter in step. It decides nothing and answers no caller.
+ *
+ * <p>Each slot is released exactly once, each attempt has one due time, and the meter always has {@code arrivals = completions +
+ * failures + rejections + queued + running}, apart from retries and hedges.
+ */
+final class OpenAttempts {
+
+    /** An idle handle releases memory if it had more attempts at a time. */
+    private static final int TRIMMED_ABOVE = 64;
+
+    private final LoadMeter meter;
+    private final CallQueue queue = new CallQueue();
+    private final DueTimes dueTimes = new DueTimes();
+    private Map<Long, Attempt> withSlots = new HashMap<>();
+    private long lastId;
+    private int streaming;
+    private int peak;
+
+    OpenAttempts(LoadMeter meter) {
+        this.meter = meter;
+    }
+
+    CallQueue queue() {
+        return queue;
+    }
+
+    /** A further attempt of the call, or its first. It must be queued or sent next. */
+    Attempt begin(Call call, long nowNanos) {
+        Attempt attempt = call.newAttempt();
+        if (attempt.isRepeat()) {
+            meter.repeated(nowNanos);
+        } else {
+            meter.queued(nowNanos);
+        }
+        schedule(attempt, Due.DEADLINE, call.deadlineNanos());
+        peak = Math.max(peak, queue.size() + withSlots.size());
+        return attempt;
+    }
+
+    /**
+     * Gives a waiting attempt a slot that has been reserved.
+     *
+     * @param late whether the meter counts it as over the SLO
+     */
+    void send(Attempt attempt, ReplicaLoad replica, boolean late, long nowNanos) {
+        attempt.move(Stage.WAITING, Stage.SENT);
+        if (attempt.lane != null) {
+            queue.remove(attempt);
+        }
+        attempt.id = ++lastId;
+        attempt.replica = replica;
+        attempt.sentNanos = nowNanos;
+        withSlots.put(attempt.id, attempt);
+        meter.assigned(nowNanos, late);
+    }
+
+    /** The attempt returns its slot and waits again. */
+    void giveBack(Attempt attempt, long nowNanos) {
+        attempt.move(Stage.SENT, Stage.WAITING);
+        releaseSlot(attempt);
+        attempt.replica = null;
+        schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
+        queue.add(attempt);
+        meter.returned(nowNanos);
+    }
+
+    /** The attempt keeps its slot, as {@code STREAMING} or {@code ORPHANED}, though no caller waits for it any more. */
+    void keepSlot(Attempt attempt, Stage stage, long reminderNanos) {
+        attempt.move(Stage.SENT, stage);
+        streaming += stage == Stage.STREAMING ? 1 : 0;
+        schedule(attempt, Due.REMINDER, reminderNanos);
+    }
+
+    /** Ends an attempt in any stage. The meter counts its {@link Attempt#outcome}. */
+    void end(Attempt attempt, long nowNanos) {
+        boolean hadSlot = attempt.stage != Stage.WAITING;
+        streaming -= attempt.stage == Stage.STREAMING ? 1 : 0;
+        attempt.stage = Stage.ENDED;
+        dueTimes.remove(attempt);
+        if (hadSlot) {
+            releaseSlot(attempt);
+        } else {
+            queue.remove(attempt);
+        }
+        count(attempt.outcome, hadSlot, nowNanos);
+        if (peak > TRIMMED_ABOVE && queue.size() + withSlots.size() == 0) {
+            withSlots = new HashMap<>();
+            dueTimes.trim();
+            peak = 0;
+        }
+    }
+
+    /** The attempt of this id, if it has a slot. */
+    @Nullable
+    Attempt find(long id) {
+        return withSlots.get(id);
+    }
+
+    List<Attempt> withSlots() {
+        return List.copyOf(withSlots.values());
+    }
+
+    boolean hasStreams() {
+        return streaming > 0;
+    }
+
+    /** Replaces the attempt's due time. */
+    void schedule(Attempt attempt, Due due, long atNanos) {
+        if (attempt.duePlace >= 0) {
+            dueTimes.remove(attempt);
+        }
+        attempt.due = due;
+        attempt.dueNanos = atNanos;
+        dueTimes.add(attempt);
+    }
+
+    /** The attempt that is due first; null if none is due. It stays due until it ends or gets another due time. */
+    @Nullable
+    Attempt firstDue(long nowNanos) {
+        return dueTimes.firstDue(nowNanos);
+    }
+
+    OptionalLong nextDue() {
+        return dueTimes.next();
+    }
+
+    private void count(@Nullable RequestOutcome outcome, boolean hadSlot, long nowNanos) {
+        if (outcome == null) {
+            meter.superseded(nowNanos, hadSlot);
+        } else if (outcome instanceof RequestOutcome.Completed) {
+            meter.completed(nowNanos);
+        } else if (hadSlot) {
+            meter.failed(nowNanos);
+        } else if (outcome instanceof RequestOutcome.Rejected) {
+            meter.displaced(nowNanos);
+        } else {
+            meter.failedInQueue(nowNanos);
+        }
+    }
+
+    private void releaseSlot(Attempt attempt) {
+        withSlots.remove(attempt.id);
+        attempt.replica().release();
+    }
+}

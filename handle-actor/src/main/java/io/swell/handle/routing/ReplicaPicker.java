@@ -1,0 +1,98 @@
+package io.swell.handle.routing;
+
+import io.swell.handle.routing.RunningReplicas.Tried;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a slot for the next attempt of a call. It narrows the replicas to those that the call may use, tries these in groups
+ * (a canary if it is due, the sound replicas, the outliers), and leaves the choice within a group to {@link PowerOfTwoChoices}.
+ */
+final class ReplicaPicker {
+
+    /** Where an attempt goes, or what it waits for. */
+    sealed interface Pick {}
+
+    /** A reserved slot, which must be used or released. */
+    record Slot(ReplicaLoad replica) implements Pick {}
+
+    /** Only these replicas will do, and they are full. Calls behind this one may find a slot elsewhere. */
+    record WaitFor(List<ReplicaLoad> replicas) implements Pick {}
+
+    /** No replica has room, for this call or for those behind it. */
+    enum WaitForAny implements Pick {
+        INSTANCE
+    }
+
+    private final RunningReplicas running;
+    private final Call call;
+    private final long nowNanos;
+    private final RandomGenerator random;
+    private final int max;
+
+    private ReplicaPicker(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
+        this.running = running;
+        this.call = call;
+        this.nowNanos = nowNanos;
+        this.random = random;
+        this.max = (int) Math.min(
+                Integer.MAX_VALUE,
+                (long) running.limits().maxOngoingRequests() + call.chain().spareSlots());
+    }
+
+    /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
+    static Pick pick(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
+        return new ReplicaPicker(running, call, nowNanos, random).pick();
+    }
+
+    private Pick pick() {
+        Tried canary = running.tried();
+        ReplicaLoad chosen = canary != null && canary.share().isDue() ? reserve(canary.replicas(), this::fits) : null;
+        boolean isCanary = chosen != null;
+        if (chosen == null) {
+            chosen = running.history().hasOutliers() ? soundOrOutlier() : reserve(running.replicas(), this::fits);
+        }
+        if (chosen == null) {
+            return call.isRepeated() && running.hasRoom(nowNanos)
+                    ? new WaitFor(
+                            running.replicas().stream().filter(this::mayUse).toList())
+                    : WaitForAny.INSTANCE;
+        }
+        if (canary != null) {
+            canary.share().given(isCanary);
+        }
+        return new Slot(chosen);
+    }
+
+    /**
+     * A slow outlier is better than waiting. A failing one would empty the queue with its failures, so it is only used if there
+     * is no other replica to wait for.
+     */
+    private @Nullable ReplicaLoad soundOrOutlier() {
+        ReplicaLoad sound = reserve(
+                running.replicas(), replica -> fits(replica) && !replica.score().isAvoided(nowNanos));
+        if (sound != null) {
+            return sound;
+        }
+        Predicate<ReplicaLoad> works = replica -> !replica.score().isFailing(nowNanos);
+        boolean canWait =
+                running.replicas().stream().anyMatch(works.and(replica -> replica.isUsable() && mayUse(replica)));
+        return reserve(running.replicas(), canWait ? works.and(this::fits) : this::fits);
+    }
+
+    private boolean mayUse(ReplicaLoad replica) {
+        return !call.hasTried(replica);
+    }
+
+    private boolean fits(ReplicaLoad replica) {
+        boolean hasRoom =
+                call.chain().spareSlots() == 0 ? replica.hasRoom(max, nowNanos) : replica.hasSpareRoom(max, nowNanos);
+        return hasRoom && mayUse(replica);
+    }
+
+    private @Nullable ReplicaLoad reserve(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> fits) {
+        return PowerOfTwoChoices.reserve(replicas, max, fits, random);
+    }
+}

@@ -1,0 +1,98 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import java.util.function.Supplier;
+
+/**
+ * Applies a replica's reply to its attempt, and to what the process knows about the replica's slots. Each method returns false
+ * if the attempt has ended before.
+ */
+public final class ReplicaReplies {
+
+    private final RequestDispatcher dispatcher;
+    private final OngoingRequests ongoing;
+
+    public ReplicaReplies(RequestDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+        this.ongoing = dispatcher.ongoing;
+    }
+
+    /** The response is only decoded if the caller still waits. */
+    public boolean completed(RequestCompleted reply, Supplier<RequestOutcome> decoded, long now) {
+        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        if (attempt == null) {
+            return false;
+        }
+        notePlace(attempt, reply.inLine(), now);
+        if (reply.streaming()) {
+            ongoing.answeredWithStreams(attempt, decoded, now + Nanos.of(dispatcher.settings.abandonInterval()), now);
+        } else {
+            ongoing.answered(attempt, decoded, now);
+        }
+        dispatcher.slotFreed(now);
+        return true;
+    }
+
+    public boolean failed(RequestFailed reply, long now) {
+        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        if (attempt == null) {
+            return false;
+        }
+        notePlace(attempt, reply.inLine(), now);
+        ongoing.answered(attempt, () -> new HandlerFailed(ongoing.deployment, reply.errorType(), reply.message()), now);
+        dispatcher.slotFreed(now);
+        return true;
+    }
+
+    public boolean refused(RequestRefused reply, long now) {
+        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        if (attempt == null) {
+            return false;
+        }
+        ReplicaLoad replica = attempt.replica();
+        if (attempt.call().chain().spareSlots() > 0) {
+            replica.refusedSpare(now);
+        }
+        if (reply.draining()) {
+            replica.drains();
+        } else if (reply.inLine()) {
+            replica.leaveLine(); // may use an offer that was missed
+            replica.standInLine(now, longestPause());
+        } else {
+            replica.refused(now, Nanos.of(dispatcher.settings.refusalBackoffMin()), longestPause());
+        }
+        ongoing.refused(attempt, now);
+        ongoing.replicas()
+                .whyNotRunning()
+                .ifPresent(why -> ongoing.failWaiting(new RequestOutcome.NotRunning(ongoing.deployment, why), now));
+        dispatcher.slotFreed(now);
+        return true;
+    }
+
+    /** The replica does not have the request. That only ends an attempt for which no caller waits. */
+    public boolean unknown(long requestId, long now) {
+        Attempt attempt = ongoing.attempts.find(requestId);
+        if (attempt == null || attempt.isOpen()) {
+            return false;
+        }
+        ongoing.attempts.end(attempt, now);
+        dispatcher.slotFreed(now);
+        return true;
+    }
+
+    private void notePlace(Attempt answered, boolean inLine, long now) {
+        if (inLine) {
+            answered.replica().standInLine(now, longestPause());
+        } else {
+            answered.replica().leaveLine();
+        }
+    }
+
+    private long longestPause() {
+        return Nanos.of(dispatcher.settings.refusalBackoffMax());
+    }
+}

@@ -1,0 +1,23 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.Optional;
+
+/** Sends the messages of a handle to replicas. */
+public interface ReplicaSender {
+
+    /**
+     * Sends an attempt to its replica, or returns why it cannot be sent.
+     *
+     * @param waitedNanos decides its place among the requests of other processes
+     * @param nextWaitedNanos the same for the next request of this process; 0 if none waits
+     */
+    Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos);
+
+    /** Tells the replica that no caller waits for the attempt's answer. */
+    void abandon(Attempt attempt);
+
+    /** Returns a slot that the replica has reserved: this process has no request for it. */
+    void declineSlot(ReplicaId replica);
+}

@@ -1,0 +1,256 @@
+package io.swell.handle.routing;
+
+import io.swell.handle.routing.Attempt.Due;
+import io.swell.handle.routing.Attempt.Stage;
+import io.swell.handle.routing.ReplicaPicker.Pick;
+import io.swell.handle.routing.ReplicaPicker.Slot;
+import io.swell.handle.routing.ReplicaPicker.WaitFor;
+import io.swell.shared.config.HandleSettings;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the attempts of a handle are sent: while it is first in the {@link WaitingLine} of its process, and the {@link
+ * ReplicaPicker} finds a slot.
+ */
+public final class RequestDispatcher {
+
+    final OngoingRequests ongoing;
+    final HandleSettings settings;
+    private final CallQueue queue;
+    private final Admission admission;
+    private final ReplicaSender sender;
+    private final RandomGenerator random;
+    private final WaitingLine.Waiter turn;
+    private OptionalLong nextTry = OptionalLong.empty();
+
+    /** @param turn wakes the handle when {@link #dispatch} may send more */
+    public RequestDispatcher(
+            OngoingRequests ongoing,
+            HandleSettings settings,
+            Admission admission,
+            ReplicaSender sender,
+            RandomGenerator random,
+            WaitingLine.Waiter turn) {
+        this.ongoing = ongoing;
+        this.settings = settings;
+        this.queue = ongoing.attempts.queue();
+        this.admission = admission;
+        this.sender = sender;
+        this.random = random;
+        this.turn = turn;
+    }
+
+    /** Sets the replicas, and with them the deployment's configuration. {@link #dispatch} must follow. */
+    public void use(RunningReplicas newer) {
+        ongoing.use(newer);
+    }
+
+    /** Sends, queues or refuses a new call. */
+    public void call(Call call, long now) {
+        ReplicaLoad free = call.timeoutNanos() == 0 ? null : unwantedSlot(call, now);
+        if (free != null) {
+            send(ongoing.accept(call, now), free, now);
+            return;
+        }
+        boolean isFirst = call.rank() > highestRank() || queue.hasOnlyParked();
+        if (admission.admit(call, ongoing, now) && isFirst) {
+            dispatch(now);
+        }
+    }
+
+    /** The caller gave up. */
+    public void cancel(Call call, long now) {
+        ongoing.cancel(call, now);
+        slotFreed(now); // it may have had a slot, or been the last waiting call
+    }
+
+    /** Does what is due, then sends waiting attempts. */
+    public void dispatch(long now) {
+        for (Attempt due = ongoing.attempts.firstDue(now); due != null; due = ongoing.attempts.firstDue(now)) {
+            switch (due.due) {
+                case HEDGE -> hedge(due, now);
+                case DEADLINE -> timeOut(due, now);
+                case REMINDER -> remind(due, now);
+            }
+        }
+        nextTry = OptionalLong.empty();
+        RunningReplicas replicas = ongoing.replicas();
+        WaitingLine line = replicas.line();
+        while (queue.size() > 0 && !replicas.isEmpty()) {
+            if (line.isTurnOf(turn) && sendOrParkNext(now)) {
+                line.passOn(turn, highestRank());
+            } else if (queue.hasOnlyParked() && line.isTurnOf(turn) && replicas.hasRoom(now)) {
+                // The free slot is of no use here, so the turn goes to the next handle.
+                nextTry = replicas.nextTry(queue.parked(), now);
+                break;
+            } else if (!line.join(turn, highestRank())) {
+                // It was in the line while it checked: slots released from here on wake the first handle.
+                Attempt first = queue.first();
+                nextTry = first != null && line.isTurnOf(turn) ? replicas.nextTry(first.call(), now) : nextTry;
+                return;
+            }
+        }
+        line.leave(turn);
+    }
+
+    /** When {@link #dispatch} is due though nothing wakes the handle; empty for never. */
+    public OptionalLong nextDue() {
+        OptionalLong due = ongoing.attempts.nextDue();
+        return due.isPresent() && nextTry.isPresent() && nextTry.getAsLong() - due.getAsLong() < 0 ? nextTry : due;
+    }
+
+    /**
+     * The handle ends: its calls fail, and other handles get its slots.
+     *
+     * @param why for calls at a replica (true) and for waiting ones
+     */
+    public void stop(Function<Boolean, RequestOutcome.Failure> why, long now) {
+        ongoing.failAll(why, now);
+        line().leave(turn);
+        line().slotFreed(turn);
+    }
+
+    /** A replica reserved a slot for this process: the first handle of the line uses it, or it is returned. */
+    public void slotOffered(ReplicaId id, boolean othersWait, long now) {
+        Optional<ReplicaLoad> replica = ongoing.replicas().find(id);
+        if (replica.isPresent() && (queue.size() > 0 || line().hasOthers(turn))) {
+            replica.get().offered(othersWait);
+            slotFreed(now);
+        } else {
+            replica.ifPresent(ReplicaLoad::leaveLine);
+            sender.declineSlot(id);
+        }
+    }
+
+    /** A slot was released here: wakes the first handle of the line, then tries to send attempts. */
+    void slotFreed(long now) {
+        line().slotFreed(turn);
+        dispatch(now);
+    }
+
+    /** False if no attempt has left the front of the queue. */
+    private boolean sendOrParkNext(long now) {
+        ResponseTimes times = ongoing.replicas().history().times();
+        Attempt next = queue.next(times.medianNanos(), now);
+        if (sendParked(next == null ? Integer.MIN_VALUE : next.call().rank(), now)) {
+            return true;
+        }
+        if (next == null) {
+            return false;
+        }
+        long needed = times.fastNanos();
+        if (next.call().remainingNanos(now) < needed && next.call().timeoutNanos() > needed) {
+            String why = "too little time is left for an answer, which takes " + needed / 1_000_000 + " ms or more";
+            ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
+            ongoing.fail(
+                    next,
+                    new RequestOutcome.Expired(ongoing.deployment, next.call().timeout(), false, why),
+                    now);
+            return true;
+        }
+        Pick pick = pick(next.call(), now);
+        if (pick instanceof Slot slot) {
+            send(next, slot.replica(), now);
+        } else if (pick instanceof WaitFor waitFor) {
+            queue.park(next, waitFor.replicas());
+        }
+        return pick != ReplicaPicker.WaitForAny.INSTANCE;
+    }
+
+    private boolean sendParked(int lowestRank, long now) {
+        for (CallQueue.Parked parked : queue.parked()) {
+            Call call = parked.first().call();
+            // before the check, so that no release is missed
+            parked.replicas().forEach(replica -> replica.wakeOnRoom(turn));
+            if (call.rank() >= lowestRank && pick(call, now) instanceof Slot slot) {
+                send(parked.first(), slot.replica(), now);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Reserves a slot for which no other call of the process waits; null if there is none. */
+    private @Nullable ReplicaLoad unwantedSlot(Call call, long now) {
+        return queue.size() == 0 && line().isTurnOf(turn) && pick(call, now) instanceof Slot slot
+                ? slot.replica()
+                : null;
+    }
+
+    private Pick pick(Call call, long now) {
+        return ReplicaPicker.pick(ongoing.replicas(), call, now, random);
+    }
+
+    private void send(Attempt attempt, ReplicaLoad replica, long now) {
+        ongoing.assign(attempt, replica, now);
+        long waited = attempt.call().ageNanos(now);
+        long nextWaited = nextWaitedNanos(waited, now);
+        if (nextWaited == 0) {
+            replica.leaveLine();
+        }
+        // A call that is served before older ones takes their place in the replica's line of processes.
+        sender.execute(attempt, Math.max(waited, nextWaited), nextWaited).ifPresent(why -> {
+            if (why instanceof RequestOutcome.Rejected) {
+                ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
+            }
+            ongoing.fail(attempt, why, now);
+            line().slotFreed(turn);
+        });
+    }
+
+    /** Not known for other handles; calls in one line have waited about as long. */
+    private long nextWaitedNanos(long waitedNanos, long now) {
+        Attempt next = queue.first();
+        if (next != null) {
+            return Math.max(1, next.call().ageNanos(now));
+        }
+        return line().hasOthers(turn) ? Math.max(1, waitedNanos) : 0;
+    }
+
+    private void hedge(Attempt slow, long now) {
+        ongoing.attempts.schedule(slow, Due.DEADLINE, slow.call().deadlineNanos());
+        ReplicaLoad free = unwantedSlot(slow.call(), now);
+        if (free == null) {
+            return;
+        }
+        Attempt hedge = ongoing.repeat(slow, CallEvent.HEDGE, now);
+        if (hedge != null) {
+            send(hedge, free, now);
+        } else {
+            free.release();
+            line().slotFreed(turn);
+        }
+    }
+
+    private void timeOut(Attempt attempt, long now) {
+        ongoing.timedOut(attempt, now);
+        if (attempt.stage == Stage.ENDED && attempt.replica != null) {
+            line().slotFreed(turn);
+        }
+    }
+
+    /** The slots of a replica that gets no more requests do not matter, and it may never answer because its code blocks. */
+    private void remind(Attempt attempt, long now) {
+        sender.abandon(attempt);
+        if (attempt.replica().isListed()) {
+            ongoing.attempts.schedule(attempt, Due.REMINDER, now + Nanos.of(settings.abandonInterval()));
+        } else {
+            ongoing.attempts.end(attempt, now);
+        }
+    }
+
+    private int highestRank() {
+        Attempt first = queue.first();
+        return first == null ? Integer.MIN_VALUE : first.call().rank();
+    }
+
+    private WaitingLine line() {
+        return ongoing.replicas().line();
+    }
+}

@@ -1,0 +1,89 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.config.HandleSettings;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** The pure parts of a handle, connected as its actor does. The test plays replicas and clock. */
+class DrivenHandle implements ReplicaSender, CallListener {
+
+    static final long MILLI = 1_000_000;
+    static final long SECOND = 1_000 * MILLI;
+    static final HandleSettings SETTINGS = new HandleSettings(
+            Duration.ofMinutes(1), Duration.ofMillis(10), Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ZERO);
+
+    final LoadMeter meter = new LoadMeter(0);
+    final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, this);
+    final RequestDispatcher dispatcher;
+    final ReplicaReplies replies;
+    final List<Attempt> sent = new ArrayList<>();
+    final List<Long> abandoned = new ArrayList<>();
+    final List<CallEvent> events = new ArrayList<>();
+
+    DrivenHandle() {
+        this(SETTINGS, new Admission(Long.MAX_VALUE));
+    }
+
+    DrivenHandle(HandleSettings settings, Admission admission) {
+        dispatcher = new RequestDispatcher(ongoing, settings, admission, this, new SplittableRandom(1), this::woken);
+        replies = new ReplicaReplies(dispatcher);
+    }
+
+    void route(RunningReplicas replicas, long now) {
+        dispatcher.use(replicas);
+        dispatcher.dispatch(now);
+    }
+
+    boolean complete(long id, Object response, boolean streaming, long now) {
+        return replies.completed(
+                new RequestCompleted(id, Payload.of(response), false, streaming),
+                () -> new RequestOutcome.Completed(response),
+                now);
+    }
+
+    boolean fail(long id, String errorType, long now) {
+        return replies.failed(new RequestFailed(id, errorType, "failed", false), now);
+    }
+
+    boolean refuse(long id, long now) {
+        return replies.refused(new RequestRefused(id, new ReplicaId(Loads.ECHO, "any"), false, false), now);
+    }
+
+    /** Another handle has made room. */
+    void woken() {}
+
+    @Override
+    public Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos) {
+        sent.add(attempt);
+        return attempt.call().content() instanceof RequestOutcome.Failure unsendable
+                ? Optional.of(unsendable)
+                : Optional.empty();
+    }
+
+    @Override
+    public void abandon(Attempt attempt) {
+        abandoned.add(attempt.id());
+    }
+
+    @Override
+    public void declineSlot(ReplicaId replica) {}
+
+    @Override
+    public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {}
+
+    @Override
+    public void happened(CallEvent event) {
+        events.add(event);
+    }
+}
