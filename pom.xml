@@ -25,6 +25,7 @@
     <module>testkit</module>
     <module>page</module>
     <module>integrations/prometheus</module>
+    <module>integrations/kubernetes</module>
     <module>integrations/postgres</module>
     <module>integrations/redis</module>
     <module>integrations/kafka</module>

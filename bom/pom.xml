@@ -52,6 +52,11 @@
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
+        <artifactId>swell-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swell</groupId>
         <artifactId>swell-prometheus</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -27,6 +27,7 @@ import io.swell.handle.routing.CallEvent;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;
+import io.swell.node.providers.ProcessPools;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
@@ -154,6 +155,7 @@ public final class ProcessParts implements HandleRegistry {
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
+        ProcessPools.connect(system, handlers.registered());
         this.controller = ControllerSingleton.init(system, settings);
         AtomicReference<@Nullable ActorRef<PusherCommand>> laterPusher = new AtomicReference<>();
         this.directory = spawn(

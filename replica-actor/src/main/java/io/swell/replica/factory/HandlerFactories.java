@@ -8,6 +8,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ public final class HandlerFactories {
     public HandlerFactories register(DeploymentId deployment, RequestHandlerFactory factory) {
         registered.put(deployment, factory);
         return this;
+    }
+
+    /** The deployments that have a registered factory, now and later. */
+    public Set<DeploymentId> registered() {
+        return Collections.unmodifiableSet(registered.keySet());
     }
 
     /** Notes the types of a handle in this process. They are used for a registered handler that declares none, such as a lambda. */

@@ -1,0 +1,93 @@
+package io.swell.node.providers;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends a process of a pool, as SIGTERM would, when the process that started it says so. If that parent dies instead, this one goes on
+ * for as long as another controller lists it, so that a fail-over interrupts no work.
+ */
+final class ParentWatch {
+
+    /** Name of the actor that a provider tells each time it lists this process. */
+    static final String NAME = "swell-parent-watch";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParentWatch.class);
+
+    /** Longer than a fail-over and the longest {@code poll-interval}. */
+    private static final Duration UNLISTED_LIMIT = Duration.ofMinutes(3);
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+    private static volatile boolean isStarted;
+    private static volatile @Nullable ActorSystem<?> node;
+    private static volatile long listedNanos;
+
+    private ParentWatch() {}
+
+    /** @param parent has a line if this process is to end, and ends with the parent */
+    static void start(BufferedReader parent) {
+        isStarted = true;
+        Thread thread = new Thread(() -> watch(parent), NAME);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Called when Swell starts. Does nothing in a process that no provider has started. */
+    static void attach(ActorSystem<?> system) {
+        if (isStarted) {
+            system.systemActorOf(
+                    Behaviors.<String>receiveMessage(listed -> {
+                        listedNanos = System.nanoTime();
+                        return Behaviors.same();
+                    }),
+                    NAME,
+                    Props.empty());
+            node = system;
+        }
+    }
+
+    private static void watch(BufferedReader parent) {
+        try {
+            if (parent.readLine() == null) {
+                listedNanos = System.nanoTime();
+                Optional<String> reason = reasonToEnd();
+                while (reason.isEmpty()) {
+                    TimeUnit.MILLISECONDS.sleep(CHECK_INTERVAL.toMillis());
+                    reason = reasonToEnd();
+                }
+                LOG.warn("This node ends: the process that started it is gone, and {}", reason.get());
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.warn("This node ends: it cannot watch the process that started it", e);
+        } finally {
+            System.exit(0);
+        }
+    }
+
+    private static Optional<String> reasonToEnd() {
+        ActorSystem<?> system = node;
+        if (system == null || Cluster.get(system).selfMember().status().equals(MemberStatus.removed())) {
+            return Optional.of("it is in no cluster");
+        }
+        if (StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                .noneMatch(member -> member.hasRole("controller"))) {
+            return Optional.of("no node can run the controller");
+        }
+        return System.nanoTime() - listedNanos > UNLISTED_LIMIT.toNanos()
+                ? Optional.of("no controller has its pool")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,76 @@
+package io.swell.node.providers;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
+import io.swell.shared.config.NodePoolConfig;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a process of a pool is told when it starts. It is sent to its standard input, since a configuration may have passwords.
+ *
+ * @param system name of the actor system
+ * @param mainClass empty for a node that runs only configured handlers
+ * @param whole the configuration of the node that starts it, with {@code own} in it
+ * @param own the settings that differ from that node's
+ */
+record ProcessConfig(String system, String mainClass, Config whole, Config own) {
+
+    private static final String RESOURCES = "swell.replica-host.resources";
+
+    /** The role by which any controller finds the processes of a pool. The id follows it. */
+    static String rolePrefix(String pool) {
+        return "swell-process:" + pool + ":";
+    }
+
+    /** The settings in which a process differs from the node that starts it. */
+    static Config differences(Config parent, NodePoolConfig pool, String id, List<String> seeds) {
+        Map<String, Object> own = new LinkedHashMap<>();
+        own.put("akka.cluster.roles", List.of("replica", "handle", rolePrefix(pool.name()) + id));
+        own.put("akka.cluster.seed-nodes", seeds);
+        own.put("akka.remote.artery.canonical.port", 0);
+        own.put("akka.remote.artery.bind.port", "");
+        own.put("akka.coordinated-shutdown.exit-jvm", "on");
+        own.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", "on");
+        own.put(
+                "akka.extensions",
+                parent.getStringList("akka.extensions").stream()
+                        .filter(name -> !name.endsWith(".ClusterBootstrap"))
+                        .toList());
+        own.put("swell.management.enabled", false);
+        own.put("swell.replica-host.pool", pool.name());
+        own.put("swell.replica-host.node-id", id);
+        Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));
+        pool.resources()
+                .amounts()
+                .forEach((name, amount) -> resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));
+        return ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));
+    }
+
+    /** The configuration of a process. It shares no file with the node that starts it. */
+    static Config merge(Config parent, Config own) {
+        return own.withFallback(parent.withoutPath(RESOURCES)
+                .withValue("swell.cluster.state-folder", ConfigValueFactory.fromAnyRef(null))
+                .withValue("swell.recorder.file", ConfigValueFactory.fromAnyRef(null)));
+    }
+
+    /** As one line. */
+    String render() {
+        ConfigObject all = ConfigValueFactory.fromMap(
+                Map.of("system", system, "main-class", mainClass, "whole", whole.root(), "own", own.root()));
+        return all.render(ConfigRenderOptions.concise());
+    }
+
+    static ProcessConfig parse(String line) {
+        Config all = ConfigFactory.parseString(
+                line, ConfigParseOptions.defaults().setOriginDescription("the node that started this one"));
+        return new ProcessConfig(
+                all.getString("system"), all.getString("main-class"), all.getConfig("whole"), all.getConfig("own"));
+    }
+}

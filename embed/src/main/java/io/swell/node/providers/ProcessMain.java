@@ -1,0 +1,81 @@
+package io.swell.node.providers;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigLoadingStrategy;
+import com.typesafe.config.ConfigParseOptions;
+import io.swell.Swell;
+import io.swell.shared.input.Failures;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** Main of a process that {@link ProcessesProvider} starts. Its argument is a file for the cause, should the start fail. */
+public final class ProcessMain {
+
+    /** Makes {@code ConfigFactory.load()} return the configuration of this process in place of {@code application.conf}. */
+    public static final class Loading implements ConfigLoadingStrategy {
+        @Override
+        public Config parseApplicationConfig(ConfigParseOptions options) {
+            return given;
+        }
+    }
+
+    private static volatile Config given = ConfigFactory.empty();
+
+    private ProcessMain() {}
+
+    public static void main(String[] arguments) throws IOException {
+        BufferedReader parent = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        String line = parent.readLine();
+        if (line == null) {
+            return;
+        }
+        try {
+            ProcessConfig config = ProcessConfig.parse(line);
+            ParentWatch.start(parent);
+            start(config);
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            try {
+                Files.writeString(Path.of(arguments[0]), Failures.rootCause(e), StandardOpenOption.CREATE_NEW);
+                LoggerFactory.getLogger(ProcessMain.class).error("A node of a pool cannot start", e);
+            } finally {
+                System.exit(1);
+            }
+        }
+    }
+
+    private static void start(ProcessConfig config) throws ReflectiveOperationException {
+        given = config.whole();
+        System.setProperty("config.strategy", Loading.class.getName());
+        // System properties also override a file that the program loads by its name.
+        config.own().entrySet().forEach(setting -> setProperty(setting.getKey(), setting.getValue().unwrapped()));
+        ConfigFactory.invalidateCaches();
+        if (config.mainClass().isEmpty()) {
+            Swell.get(ActorSystem.create(Behaviors.empty(), config.system(), ConfigFactory.load()));
+        } else {
+            Class.forName(config.mainClass(), true, Thread.currentThread().getContextClassLoader())
+                    .getMethod("main", String[].class)
+                    .invoke(null, (Object) new String[0]);
+        }
+    }
+
+    /** Keeps a property of {@code java-options}. */
+    private static void setProperty(String key, Object value) {
+        if (value instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                setProperty(key + "." + i, list.get(i));
+            }
+        } else if (!key.contains("\"")) {
+            System.getProperties().putIfAbsent(key, value.toString());
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package io.swell.node.providers;
+
+import akka.Done;
+import akka.actor.ActorRef;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Cluster;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import com.typesafe.config.Config;
+import io.swell.provider.NodeListing;
+import io.swell.provider.NodeListing.Node;
+import io.swell.provider.NodeListing.State;
+import io.swell.provider.NodeProvider;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.hocon.ValueType;
+import io.swell.shared.id.DeploymentId;
+import io.swell.worker.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts nodes as JVMs on this machine. They leave when this process does, so that none runs older code than its parent. If this
+ * process dies, the next controller finds them among the members of the cluster, by a role with their pool and id.
+ */
+public final class ProcessesProvider implements NodeProvider {
+
+    /** How long a process that could not start stays listed with its cause, in place of a new one. */
+    private static final Backoff AFTER_CRASH = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+
+    private static final Set<MemberStatus> LEAVING =
+            Set.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
+
+    private record Settings(Optional<String> mainClass, List<String> javaOptions) {}
+
+    private record Crash(String cause, long listedUntilNanos) {}
+
+    private final NodePoolConfig pool;
+    private final Settings settings;
+    private final Map<String, ChildProcess> children = new LinkedHashMap<>();
+    private final Map<String, Crash> crashes = new LinkedHashMap<>();
+    private final Set<String> joined = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
+
+    /** Processes of this parent that have ended. The cluster has them as members for some more seconds. */
+    private final Set<String> ended = new HashSet<>();
+
+    private @Nullable ActorSystem<?> system;
+    private int crashesInRow;
+
+    public ProcessesProvider(NodePoolConfig pool) {
+        this.pool = pool;
+        this.settings = ProviderSection.read(
+                pool,
+                section -> new Settings(
+                        section.optional("main-class", ValueType.TEXT),
+                        section.read("java-options", ProviderSection.WORDS)));
+    }
+
+    @Override
+    public synchronized void attach(ActorSystem<?> system) {
+        this.system = system;
+        // After this node has left: until then its handles may wait for answers from these processes.
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "swell-pool-" + pool.name(), this::leave);
+    }
+
+    @Override
+    public synchronized NodeListing list() {
+        Map<String, Member> members = members();
+        noteChanges(members.keySet());
+        Set<String> ids = new LinkedHashSet<>(children.keySet());
+        ids.addAll(members.keySet());
+        ids.removeAll(ended);
+        removed.retainAll(ids);
+        List<Node> nodes = new ArrayList<>();
+        for (String id : ids) {
+            Member member = members.get(id);
+            if (removed.contains(id) || (member == null ? joined.contains(id) : LEAVING.contains(member.status()))) {
+                nodes.add(new Node(id, State.ENDING));
+            } else {
+                nodes.add(new Node(id, member == null ? State.STARTING : State.RUNNING));
+            }
+            if (member != null && !children.containsKey(id)) {
+                system().classicSystem()
+                        .actorSelection(member.address() + "/system/" + ParentWatch.NAME)
+                        .tell("listed", ActorRef.noSender());
+            }
+        }
+        crashes.forEach((id, crash) -> nodes.add(new Node(id, State.STARTING, crash.cause())));
+        return new NodeListing(
+                (int) nodes.stream().filter(node -> node.state() != State.ENDING).count(), nodes);
+    }
+
+    private void noteChanges(Set<String> members) {
+        long now = System.nanoTime();
+        crashes.values().removeIf(crash -> now - crash.listedUntilNanos() > 0);
+        ended.retainAll(members);
+        for (Map.Entry<String, ChildProcess> child : List.copyOf(children.entrySet())) {
+            String id = child.getKey();
+            if (child.getValue().isAlive()) {
+                if (members.contains(id) && joined.add(id)) {
+                    crashesInRow = 0;
+                }
+                continue;
+            }
+            String cause = child.getValue().cause();
+            if (!joined.remove(id) && !removed.contains(id)) {
+                crashes.put(id, new Crash(cause, now + AFTER_CRASH.after(++crashesInRow).toNanos()));
+            }
+            children.remove(id);
+            ended.add(id);
+        }
+    }
+
+    @Override
+    public synchronized void growTo(int count) throws IOException {
+        if (CoordinatedShutdown.get(system()).getShutdownReason().isPresent()) {
+            return;
+        }
+        Set<DeploymentId> registered = ProcessPools.registeredIn(system());
+        if (settings.mainClass().isEmpty() && !registered.isEmpty()) {
+            throw new IOException(pool.providerPath() + ".main-class must name a class whose main method starts a node,"
+                    + " since this program registers the handlers of " + new TreeSet<>(registered) + " in code");
+        }
+        ClassLoader loader =
+                ((ExtendedActorSystem) system().classicSystem()).dynamicAccess().classLoader();
+        List<String> java = JavaCommand.of(ProcessMain.class, loader, settings.javaOptions());
+        Config parent = system().settings().config();
+        for (int ordered = list().ordered(); ordered < count; ordered++) {
+            String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
+            Config own = ProcessConfig.differences(parent, pool, id, seeds());
+            ProcessConfig config = new ProcessConfig(
+                    system().name(), settings.mainClass().orElse(""), ProcessConfig.merge(parent, own), own);
+            children.put(id, ChildProcess.start(java, config));
+        }
+    }
+
+    @Override
+    public synchronized void remove(String id) {
+        crashes.remove(id);
+        ChildProcess child = children.get(id);
+        Member member = members().get(id);
+        if (child != null && removed.add(id)) {
+            child.end();
+        } else if (member != null && removed.add(id)) {
+            cluster().leave(member.address());
+        }
+    }
+
+    /** If the cluster has downed this node, it goes on without it, and so do the processes. */
+    private synchronized CompletionStage<Done> leave() {
+        boolean wasDowned = CoordinatedShutdown.get(system())
+                .getShutdownReason()
+                .filter(CoordinatedShutdown.clusterDowningReason()::equals)
+                .isPresent();
+        if (wasDowned) {
+            return CompletableFuture.completedFuture(Done.getInstance());
+        }
+        return CompletableFuture.allOf(
+                        children.values().stream().map(ChildProcess::leave).toArray(CompletableFuture[]::new))
+                .thenApply(all -> Done.getInstance());
+    }
+
+    @Override
+    public synchronized void close() {
+        children.values().forEach(ChildProcess::abandon);
+    }
+
+    /** The processes of this pool that are in the cluster, whoever has started them, by id. */
+    private Map<String, Member> members() {
+        String prefix = ProcessConfig.rolePrefix(pool.name());
+        Map<String, Member> members = new HashMap<>();
+        for (Member member : cluster().state().getMembers()) {
+            member.getRoles().stream()
+                    .filter(role -> role.startsWith(prefix))
+                    .forEach(role -> members.put(role.substring(prefix.length()), member));
+        }
+        return members;
+    }
+
+    /** This node alone: a process whose parent dies before it has joined ends, so that it is not ordered twice. */
+    private List<String> seeds() {
+        return List.of(cluster().selfAddress().toString());
+    }
+
+    private Cluster cluster() {
+        return Cluster.get(system());
+    }
+
+    private ActorSystem<?> system() {
+        return Objects.requireNonNull(system, "attach was not called");
+    }
+}

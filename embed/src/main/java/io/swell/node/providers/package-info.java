@@ -1,0 +1,5 @@
+/** Internal. The node providers {@code processes} and {@code command}. Their settings are in docs/nodes.md. */
+@NullMarked
+package io.swell.node.providers;
+
+import org.jspecify.annotations.NullMarked;

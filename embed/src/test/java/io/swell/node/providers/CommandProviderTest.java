@@ -1,0 +1,151 @@
+package io.swell.node.providers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigUtil;
+import io.swell.provider.NodeListing;
+import io.swell.provider.NodeListing.Node;
+import io.swell.provider.NodeListing.State;
+import io.swell.shared.config.InvalidConfiguration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CommandProviderTest {
+
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void passesEachCallAsArgumentsThatNoShellReads() throws Exception {
+        CommandProvider provider = running("printf '%s|' \"$SWELL_POOL\" \"$@\" >>calls");
+
+        provider.growTo(3);
+        provider.remove("a;b $(c)");
+        provider.cancelOrders(1);
+
+        assertThat(folder.resolve("calls")).hasContent("general|grow|3|general|remove|a;b $(c)|general|cancel|1|");
+    }
+
+    @Test
+    void readsAListingInAnyLetterCaseAndLineEnding() throws IOException {
+        assertThat(CommandProvider.parse("\uFEFFOrdered 3\r\n\r\nnode\ti-1\tRUNNING\r\nnode i-2 starting no \u001b room\r\n"
+                        + "problem quota of 2\r\nmanaged-by a policy\r\n"))
+                .isEqualTo(new NodeListing(
+                        3,
+                        List.of(new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING, "no room")),
+                        "quota of 2",
+                        "a policy"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', a line 'ordered N'",
+        "node a running, a line 'ordered N'",
+        "ordered -1, one line 'ordered N'",
+        "ordered 1;ordered 2, one line 'ordered N'",
+        "ordered 1;node a up, starting|running|ending",
+        "ordered 1;node --all running, starting|running|ending",
+        "ordered 2;node a running;node a ending, each node once",
+        "ordered 1;nod a running, was: nod a running"
+    })
+    void refusesAListingThatItDoesNotUnderstand(String lines, String message) {
+        assertThatThrownBy(() -> CommandProvider.parse(lines.replace(';', '\n'))).hasMessageContaining(message);
+    }
+
+    @Test
+    void quotesTheLastErrorOfAProgramThatFails() {
+        assertThatThrownBy(running("echo ordered 1; echo trying >&2; echo no credentials >&2; exit 3")::list)
+                .hasMessage("bash list ended with exit code 3: no credentials");
+    }
+
+    @Test
+    void endsAProgramWithEndlessOutput() {
+        assertThatThrownBy(running("yes")::list).hasMessage("bash list printed more than 4 MiB");
+    }
+
+    @Test
+    void anInterruptEndsTheProgramAndWhatItStarted() throws Exception {
+        Thread call = new Thread(new FutureTask<>(running("sleep 600 & echo $! >new; mv new pid; wait")::list));
+        call.start();
+        await().atMost(LONG).until(() -> Files.exists(folder.resolve("pid")));
+        ProcessHandle sleep = handleIn("pid");
+
+        call.interrupt();
+
+        // Where nothing reaps orphans, an ended process stays in the table, without its command.
+        await().atMost(LONG).until(() -> sleep.info().command().isEmpty());
+    }
+
+    @Test
+    void aNodeThatTheProgramLeavesRunningDoesNotHoldUpTheCall() throws Exception {
+        running("sleep 600 & echo $! >pid").growTo(1);
+
+        assertThat(handleIn("pid").destroy()).isTrue();
+    }
+
+    @Test
+    void refusesSettingsWithoutAProgramOrWithAnUnknownKey() {
+        assertThatThrownBy(() -> new CommandProvider(Pools.of("provider = command, command.programm = [a]")))
+                .isInstanceOf(InvalidConfiguration.class)
+                .hasMessageContaining("swell.node-pools.general.command.program must name a program")
+                .hasMessageContaining("command.programm is not a known key (nearest: program)");
+    }
+
+    @Test
+    void theExampleForEc2ListsItsGroupAndRepeatsNoChange() throws Exception {
+        Path aws = Files.writeString(
+                folder.resolve("aws"),
+                """
+                #!/bin/sh
+                case $2 in
+                  describe-auto-scaling-groups) printf '4\\tTrue\\ni-1\\tInService\\ni-2\\tPending:Wait\\ni-3\\tTerminating\\n' ;;
+                  describe-scaling-activities) printf 'Failed\\tNo more vCPUs.\\nNone\\n' ;;
+                  *) echo "$2 $4 $5 $6" >>calls ;;
+                esac
+                """);
+        assertThat(aws.toFile().setExecutable(true)).isTrue();
+        CommandProvider provider = running("PATH=$PWD:$PATH exec bash '"
+                + Path.of("../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
+
+        NodeListing listing = provider.list();
+        provider.growTo(3);
+        provider.remove("i-3");
+        provider.growTo(5);
+        provider.remove("i-1");
+        provider.cancelOrders(0);
+
+        assertThat(listing.ordered()).isEqualTo(4);
+        assertThat(listing.problem()).isEqualTo("No more vCPUs.");
+        assertThat(listing.nodes())
+                .containsExactly(
+                        new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING), new Node("i-3", State.ENDING));
+        assertThat(Files.readAllLines(folder.resolve("calls")))
+                .containsExactly(
+                        "set-desired-capacity workers --desired-capacity 5",
+                        "terminate-instance-in-auto-scaling-group i-1 --should-decrement-desired-capacity --output",
+                        "set-desired-capacity workers --desired-capacity 2");
+    }
+
+    private ProcessHandle handleIn(String file) throws IOException {
+        return ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve(file)).strip()))
+                .orElseThrow();
+    }
+
+    private CommandProvider running(String script) {
+        return new CommandProvider(Pools.of("provider = command, command.program = [bash, \"-c\", "
+                + ConfigUtil.quoteString("cd \"$0\"; " + script) + ", " + ConfigUtil.quoteString(folder.toString())
+                + "]"));
+    }
+}

@@ -1,0 +1,73 @@
+package io.swell.node.providers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import io.swell.shared.config.SwellSettings;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a process of a pool takes over from its parent. */
+class ProcessStartTest {
+
+    @Test
+    void hasTheParentsConfigurationWithoutItsPortsFilesRolesAndResources() {
+        Config parent = Pools.root(
+                "resources.memory = 3GiB",
+                """
+                akka.extensions = ["akka.management.cluster.bootstrap.ClusterBootstrap", "com.acme.Tracing"]
+                akka.remote.artery.bind.port = 2552
+                swell { management.enabled = true, recorder.file = load.rec, replica-host.resources.gpu = 1 }
+                acme.password = "two\\nlines ${ü}"
+                """);
+        Config own = ProcessConfig.differences(
+                parent, SwellSettings.fromConfig(parent).nodePools().get(0), "general-1", List.of("seed"));
+
+        String line = new ProcessConfig("acme", "", ProcessConfig.merge(parent, own), own).render();
+        Config child = ProcessConfig.parse(line).whole();
+
+        assertThat(line).hasLineCount(1);
+        assertThat(child.getString("acme.password")).isEqualTo("two\nlines ${ü}");
+        assertThat(child.getStringList("akka.extensions")).containsExactly("com.acme.Tracing");
+        assertThat(child.getStringList("akka.cluster.roles"))
+                .containsExactly("replica", "handle", "swell-process:general:general-1");
+        assertThat(child.getInt("akka.remote.artery.canonical.port")).isZero();
+        assertThat(child.getString("akka.remote.artery.bind.port")).isEmpty();
+        assertThat(child.hasPath("swell.cluster.state-folder")).isFalse();
+        SwellSettings settings = SwellSettings.fromConfig(child);
+        assertThat(settings.management().enabled()).isFalse();
+        assertThat(settings.recorder().file()).isEmpty();
+        assertThat(settings.replicaHost().nodeId()).isEqualTo("general-1");
+        assertThat(settings.replicaHost().resources().amounts())
+                .containsOnlyKeys("cpu", "memory")
+                .containsEntry("cpu", 2.0)
+                .containsEntry("memory", 3.0 * (1 << 30));
+    }
+
+    @Test
+    void hasTheParentsOptionsExceptThoseThatOnlyOneProcessCanHave() {
+        assertThat(JavaCommand.inherited(List.of(
+                        "-Xmx1g",
+                        "-agentlib:jdwp=transport=dt_socket,server=y,address=5005",
+                        "-Dcom.sun.management.jmxremote.port=9010",
+                        "-Dakka.remote.artery.canonical.port=2552",
+                        "-Dconfig.file=./application.conf",
+                        "-javaagent:opentelemetry.jar",
+                        "-Dacme.region=north")))
+                .containsExactly("-Xmx1g", "-javaagent:opentelemetry.jar", "-Dacme.region=north");
+    }
+
+    @Test
+    void hasTheJarsOfTheParentsClassLoaderAfterItsClassPath() throws IOException {
+        Path jar = Path.of("my handlers.jar").toAbsolutePath();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
+            assertThat(List.copyOf(JavaCommand.classPath(loader)))
+                    .hasSizeGreaterThan(1)
+                    .endsWith(jar.toString());
+        }
+    }
+}

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.swell</groupId>
+    <artifactId>swell-parent</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>swell-kubernetes</artifactId>
+  <name>Swell for Kubernetes</name>
+  <description>The node provider kubernetes, which adds and removes the pods of a Deployment.</description>
+  <properties>
+    <module.name>io.swell.kubernetes</module.name>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,229 @@
+package io.swell.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.kubernetes.Pod.Stage;
+import io.swell.provider.NodeListing;
+import io.swell.provider.NodeListing.Node;
+import io.swell.provider.NodeListing.State;
+import io.swell.provider.NodeProvider;
+import io.swell.shared.config.NodePoolConfig;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds and removes the pods of a Deployment, without the right to create or delete pods. To remove one, it gives the pod the lowest
+ * deletion cost, waits until the ReplicaSet is certain to choose it ({@link Workload#obstacle}), and lowers the count.
+ */
+public final class KubernetesProvider implements NodeProvider {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KubernetesProvider.class);
+
+    /** A removal that waits for longer is reported. The default readiness probe takes 30 s to fail. */
+    private static final Duration USUAL_WAIT = Duration.ofMinutes(1);
+
+    /** The status of a Deployment changes with each pod, and that makes a write of its count fail. */
+    private static final int WRITE_ATTEMPTS = 5;
+
+    /** Annotations that keep Karpenter and cluster-autoscaler from evicting a pod. */
+    private static final Map<String, String> PROTECTION =
+            Map.of("karpenter.sh/do-not-disrupt", "true", "cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
+
+    private static final class Removal {
+        final long beganNanos;
+
+        /** Number of the listing after which it was last asked for. */
+        long listing;
+
+        /** The pods that an earlier call found safe to delete. One count of ready pods could agree by chance. */
+        List<String> checked = List.of();
+
+        Removal(long beganNanos) {
+            this.beganNanos = beganNanos;
+        }
+    }
+
+    private final KubernetesSettings settings;
+    private final LongSupplier nanos;
+    private final Map<String, Removal> removals = new HashMap<>();
+    private long listings;
+    private @Nullable ApiClient client;
+    private String namespace = "";
+
+    public KubernetesProvider(NodePoolConfig pool) {
+        this(pool, System::nanoTime);
+    }
+
+    KubernetesProvider(NodePoolConfig pool, LongSupplier nanos) {
+        this.settings = KubernetesSettings.of(pool);
+        this.nanos = nanos;
+    }
+
+    @Override
+    public NodeListing list() throws IOException, InterruptedException {
+        Workload workload = read();
+        List<Node> nodes = workload.pods().stream()
+                .map(pod -> new Node(pod.name(), stateOf(pod), pod.problem()))
+                .toList();
+        NodeListing listing = new NodeListing(workload.replicas(), nodes, workload.problem(), otherScaler());
+        removals.values().removeIf(removal -> removal.listing < listings - 1);
+        listings++;
+        return listing;
+    }
+
+    private static State stateOf(Pod pod) {
+        if (pod.stage() == Stage.TERMINATING) {
+            return State.ENDING;
+        }
+        return pod.runs() ? State.RUNNING : State.STARTING;
+    }
+
+    /** KEDA also scales through a HorizontalPodAutoscaler. */
+    private String otherScaler() throws IOException, InterruptedException {
+        for (JsonNode scaler : api().get(path("/apis/autoscaling/v2", "horizontalpodautoscalers")).path("items")) {
+            JsonNode target = scaler.at("/spec/scaleTargetRef");
+            if (target.path("kind").asText().equals("Deployment")
+                    && target.path("name").asText().equals(settings.deployment())) {
+                return "HorizontalPodAutoscaler " + scaler.at("/metadata/name").asText();
+            }
+        }
+        return "";
+    }
+
+    @Override
+    public void growTo(int count) throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < WRITE_ATTEMPTS; attempt++) {
+            JsonNode deployment = readDeployment();
+            if (deployment.at("/spec/replicas").asInt() >= count || scale(deployment, count)) {
+                return;
+            }
+        }
+        throw new IOException("Deployment " + settings.deployment() + " changed during each attempt to scale it");
+    }
+
+    @Override
+    public void cancelOrders(int count) throws IOException, InterruptedException {
+        Workload workload = read();
+        int lowest = Math.max(count, workload.active().size());
+        // Without a failure the pods are being created, and during a rollout a running one could go.
+        if (lowest < workload.replicas() && !workload.problem().isEmpty() && !workload.rollsOut()) {
+            scale(workload.deployment(), lowest);
+        }
+    }
+
+    @Override
+    public void remove(String id) throws IOException, InterruptedException {
+        Workload workload = read();
+        Optional<Pod> victim =
+                workload.active().stream().filter(pod -> pod.name().equals(id)).findFirst();
+        if (victim.isEmpty()) {
+            return;
+        }
+        Removal removal = removals.computeIfAbsent(id, name -> new Removal(nanos.getAsLong()));
+        removal.listing = listings;
+        if (!victim.get().isMarked()) {
+            annotate(id, Map.of(Pod.DELETION_COST, Pod.LOWEST_COST));
+            return;
+        }
+        Optional<String> obstacle = workload.obstacle(victim.get());
+        if (obstacle.isEmpty()) {
+            reduce(workload, workload.deletedWith(victim.get()), removal);
+        } else if (nanos.getAsLong() - removal.beganNanos > USUAL_WAIT.toNanos()) {
+            throw new IOException("pod " + id + " cannot be removed yet: " + obstacle.get());
+        }
+    }
+
+    /** Orders for pods that are stuck or were never created are cancelled too, since the ReplicaSet would drop them first. */
+    private void reduce(Workload workload, List<Pod> leaving, Removal removal)
+            throws IOException, InterruptedException {
+        List<String> names = leaving.stream().map(Pod::name).toList();
+        if (correctMarks(workload, leaving)) {
+            removal.checked = List.of();
+        } else if (!removal.checked.equals(names)) {
+            removal.checked = names;
+        } else if (scale(workload.deployment(), workload.active().size() - leaving.size())) {
+            LOG.debug("Lowered the count of Deployment {} to remove {}", settings.deployment(), names);
+            removal.checked = List.of();
+        }
+    }
+
+    /** A pod that was given up may have joined after all, and must lose its mark. Returns whether a mark was changed. */
+    private boolean correctMarks(Workload workload, List<Pod> leaving) throws IOException, InterruptedException {
+        boolean changed = false;
+        for (Pod pod : workload.active()) {
+            boolean leaves = leaving.contains(pod);
+            if (leaves != pod.isMarked() && (leaves || !removals.containsKey(pod.name()))) {
+                annotate(pod.name(), Collections.singletonMap(Pod.DELETION_COST, leaves ? Pod.LOWEST_COST : null));
+                changed = true;
+            }
+        }
+        return changed;
+    }
+
+    /** A pod that is no longer busy gets back what its template says. */
+    @Override
+    public void protect(String id, boolean busy) throws IOException, InterruptedException {
+        Map<String, @Nullable String> annotations = new HashMap<>(PROTECTION);
+        if (!busy) {
+            JsonNode template = readDeployment().at("/spec/template/metadata/annotations");
+            annotations.replaceAll((key, value) -> template.path(key).textValue());
+        }
+        annotate(id, annotations);
+    }
+
+    private Workload read() throws IOException, InterruptedException {
+        JsonNode deployment = readDeployment();
+        String selector = URLEncoder.encode(Workload.selectorOf(deployment), StandardCharsets.UTF_8);
+        return Workload.of(deployment, api().get(path("/api/v1", "pods?labelSelector=" + selector)));
+    }
+
+    private JsonNode readDeployment() throws IOException, InterruptedException {
+        return api().get(path("/apis/apps/v1", "deployments/" + settings.deployment()));
+    }
+
+    /** False if the Deployment has changed since it was read. */
+    private boolean scale(JsonNode deployment, int replicas) throws IOException, InterruptedException {
+        Map<String, Object> metadata = Map.of(
+                "name", settings.deployment(), "resourceVersion", deployment.at("/metadata/resourceVersion"));
+        return api().replace(
+                path("/apis/apps/v1", "deployments/" + settings.deployment() + "/scale"),
+                Map.of("apiVersion", "autoscaling/v1", "kind", "Scale", "metadata", metadata, "spec", Map.of("replicas", replicas)));
+    }
+
+    private void annotate(String pod, Map<String, ? extends @Nullable String> annotations)
+            throws IOException, InterruptedException {
+        api().patch(
+                path("/api/v1", "pods/" + URLEncoder.encode(pod, StandardCharsets.UTF_8)),
+                Map.of("metadata", Map.of("annotations", annotations)));
+    }
+
+    private String path(String group, String resource) {
+        return group + "/namespaces/" + namespace + "/" + resource;
+    }
+
+    /** Created at the first call, since the settings are also checked outside of a pod. */
+    private ApiClient api() throws IOException {
+        if (client == null) {
+            try {
+                URI server = settings.findServer(System.getenv());
+                namespace = settings.findNamespace();
+                client = new ApiClient(server, settings.serviceAccount());
+            } catch (NoSuchFileException e) {
+                throw new IOException("the controller's pod has no service account: " + e.getFile() + " is missing");
+            }
+        }
+        return client;
+    }
+}

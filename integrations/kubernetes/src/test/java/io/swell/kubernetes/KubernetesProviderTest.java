@@ -1,0 +1,250 @@
+package io.swell.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import io.swell.node.NodeMain;
+import io.swell.provider.NodeListing.Node;
+import io.swell.provider.NodeListing.State;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.SwellSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KubernetesProviderTest {
+
+    private static final String READY = "{status: {phase: 'Running', conditions: [{type: 'Ready', status: 'True'}]}}";
+    private static final String UNREADY = READY.replace("True", "False");
+    private static final String PENDING = "{status: {phase: 'Pending'}}";
+    private static final String UNSCHEDULABLE = "{spec: {nodeName: null}, status: {phase: 'Pending', conditions:"
+            + " [{type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'Insufficient cpu'}]}}";
+    private static final String QUOTA = "{status: {conditions:"
+            + " [{type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message: 'exceeded quota'}]}}";
+
+    @TempDir
+    private Path account;
+
+    private ApiServer api;
+    private KubernetesProvider provider;
+    private long nanos;
+
+    /** One busy pod, and one that is sealed. */
+    @BeforeEach
+    void start() throws IOException {
+        Files.writeString(account.resolve("token"), "first\n");
+        Files.writeString(account.resolve("namespace"), "swell");
+        api = new ApiServer();
+        provider = new KubernetesProvider(
+                pool("deployment = nodes, api-server = \"" + api.url() + "\", service-account = "
+                        + ConfigUtil.quoteString(account.toString())),
+                () -> nanos);
+        api.pod("busy", READY);
+        api.pod("empty", UNREADY);
+        api.counts(2, 2, 1);
+    }
+
+    @AfterEach
+    void stop() {
+        api.close();
+    }
+
+    @Test
+    void marksThePodAndLowersTheCountOnceHoweverOftenItIsCalled() throws Exception {
+        keepRemoving("empty");
+
+        assertThat(api.replicas()).isEqualTo(1);
+        assertThat(api.annotations("empty")).containsEntry(Pod.DELETION_COST, "-2147483647");
+        assertThat(api.annotations("busy")).isEmpty();
+    }
+
+    @Test
+    void waitsUntilThePodIsUnreadyAndTheControllerManagerHasSeenIt() throws Exception {
+        api.pod("empty", READY);
+        api.counts(2, 2, 2);
+        keepRemoving("empty");
+        api.pod("empty", UNREADY);
+        keepRemoving("empty");
+        assertThat(api.replicas()).isEqualTo(2);
+
+        api.counts(2, 2, 1);
+        provider.remove("empty");
+        assertThat(api.replicas()).as("one count may agree by chance").isEqualTo(2);
+        provider.remove("empty");
+        assertThat(api.replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void waitsForARolloutAndNamesItAfterAMinute() throws Exception {
+        api.pod("busy", "{metadata: {labels: {'pod-template-hash': 'b'}, ownerReferences: [{name: 'nodes-b'}]}}");
+        keepRemoving("empty");
+        nanos += Duration.ofSeconds(61).toNanos();
+
+        assertThatThrownBy(() -> provider.remove("empty")).hasMessageContaining("a rollout runs");
+        assertThat(api.replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void waitsForAPodThatStarts() throws Exception {
+        api.pod("new", PENDING);
+        api.counts(3, 3, 1);
+        keepRemoving("empty");
+        assertThat(api.replicas()).isEqualTo(3);
+
+        api.pod("new", UNREADY);
+        keepRemoving("empty");
+        assertThat(api.replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void alsoCancelsOrdersThatAreStuckSinceTheyWouldGoInstead() throws Exception {
+        api.pod("stuck", UNSCHEDULABLE);
+        api.deployment(QUOTA);
+        api.counts(5, 3, 1);
+
+        keepRemoving("empty");
+
+        assertThat(api.replicas()).isEqualTo(1);
+        assertThat(api.annotations("stuck")).containsKey(Pod.DELETION_COST);
+    }
+
+    @Test
+    void takesTheMarkFromAPodThatIsNoLongerToBeRemoved() throws Exception {
+        api.pod("busy", "{metadata: {annotations: {'" + Pod.DELETION_COST + "': '" + Pod.LOWEST_COST + "'}}}");
+
+        keepRemoving("empty");
+
+        assertThat(api.annotations("busy")).isEmpty();
+        assertThat(api.replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void doesNotLowerTheCountForAPodThatEndsOrIsGone() throws Exception {
+        api.pod("empty", "{metadata: {deletionTimestamp: 'now'}}");
+        api.counts(1, 1, 1);
+
+        keepRemoving("empty");
+        keepRemoving("gone");
+
+        assertThat(api.replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void growsDespiteConflictsAndNeverShrinks() throws Exception {
+        api.refuseNextWrites(2);
+
+        provider.growTo(4);
+        provider.growTo(3);
+
+        assertThat(api.replicas()).isEqualTo(4);
+    }
+
+    @Test
+    void cancelsOnlyOrdersThatHaveNoPod() throws Exception {
+        api.deployment(QUOTA);
+        api.counts(5, 2, 1);
+        assertThat(provider.list().problem()).isEqualTo("FailedCreate: exceeded quota");
+
+        provider.cancelOrders(0);
+
+        assertThat(api.replicas()).isEqualTo(2);
+        assertThat(provider.list().problem()).isEmpty();
+    }
+
+    @Test
+    void listsItsOwnLivingPodsWithWhatKeepsThemFromRunning() throws Exception {
+        api.pod("empty", "{metadata: {deletionTimestamp: 'now'}}");
+        api.pod("stuck", UNSCHEDULABLE);
+        api.pod("evicted", "{status: {phase: 'Failed'}}");
+        api.pod("foreign", "{metadata: {ownerReferences: [{name: 'nodes-gpu-a'}]}}");
+        api.pod("typo", PENDING);
+        api.pod("typo", "{status: {containerStatuses: [{state: {waiting: {reason: 'ErrImagePull', message: 'not found'}}}]}}");
+        api.pod("crash", UNREADY);
+        api.pod(
+                "crash",
+                "{status: {containerStatuses: [{name: 'swell', state: {waiting: {reason: 'CrashLoopBackOff'}},"
+                        + " lastState: {terminated: {exitCode: 2, reason: 'Error', message: 'starting\\nno such key\\n'}}}]}}");
+
+        assertThat(provider.list().nodes())
+                .containsExactly(
+                        new Node("busy", State.RUNNING),
+                        new Node("empty", State.ENDING),
+                        new Node("stuck", State.STARTING, "Unschedulable: Insufficient cpu"),
+                        new Node("typo", State.STARTING, "ErrImagePull: not found"),
+                        new Node("crash", State.STARTING, "container swell crashed with exit code 2 (Error): no such key"));
+    }
+
+    @Test
+    void namesAnAutoscalerOnlyIfItHasTheSameDeployment() throws Exception {
+        api.scaler("web", "web");
+        assertThat(provider.list().managedBy()).isEmpty();
+
+        api.scaler("keda-hpa-nodes", "nodes");
+        assertThat(provider.list().managedBy()).isEqualTo("HorizontalPodAutoscaler keda-hpa-nodes");
+    }
+
+    @Test
+    void protectsABusyPodAndThenRestoresItsTemplate() throws Exception {
+        String evict = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+        api.deployment("{spec: {template: {metadata: {annotations: {'" + evict + "': 'true'}}}}}");
+
+        provider.protect("gone", true);
+        provider.protect("busy", true);
+        assertThat(api.annotations("busy")).isEqualTo(Map.of(evict, "false", "karpenter.sh/do-not-disrupt", "true"));
+
+        provider.protect("busy", false);
+        assertThat(api.annotations("busy")).isEqualTo(Map.of(evict, "true"));
+    }
+
+    @Test
+    void quotesARefusalAndUsesARenewedToken() throws Exception {
+        api.accept("second");
+        assertThatThrownBy(provider::list).hasMessage("Kubernetes answered 401: Unauthorized");
+
+        Files.writeString(account.resolve("token"), "second");
+        assertThat(provider.list().ordered()).isEqualTo(2);
+    }
+
+    @Test
+    void findsTheApiServerOfItsPodAlsoOverIpv6() throws IOException {
+        KubernetesSettings settings = KubernetesSettings.of(pool("deployment = nodes"));
+
+        assertThat(settings.findServer(Map.of("KUBERNETES_SERVICE_HOST", "::1", "KUBERNETES_SERVICE_PORT", "6443")))
+                .hasToString("https://[::1]:6443");
+        assertThatThrownBy(() -> settings.findServer(Map.of())).hasMessageContaining("runs in no pod");
+    }
+
+    @Test
+    void refusesAllWrongSettingsAtOnce() {
+        assertThatThrownBy(() -> new KubernetesProvider(pool("namespace = \"a/b\", api-server = host, deploymnt = a")))
+                .hasMessageContainingAll(
+                        "general.kubernetes.deployment must be a name",
+                        "namespace must be a name",
+                        "api-server must be a URL",
+                        "(nearest: deployment)");
+    }
+
+    /** As the controller does after each listing. */
+    private void keepRemoving(String pod) throws Exception {
+        for (int i = 0; i < 6; i++) {
+            provider.list();
+            provider.remove(pod);
+        }
+    }
+
+    private static NodePoolConfig pool(String section) {
+        return SwellSettings.fromConfig(NodeMain.withDefaults(ConfigFactory.parseString(
+                        "swell.node-pools.general { provider = kubernetes, resources.cpu = 2, max-nodes = 9, kubernetes {"
+                                + section + "} }")))
+                .nodePools()
+                .get(0);
+    }
+}
