@@ -29,8 +29,7 @@ public final class CommandProvider implements NodeProvider {
     private static final int LONGEST_CAUSE = 300;
 
     /** An id becomes an argument of the program, so it must not look like an option. */
-    private static final Pattern NODE =
-            Pattern.compile("(?i)([^\\s-]\\S*)\\s+(starting|running|ending)(?:\\s+(.*))?");
+    private static final Pattern NODE = Pattern.compile("(?i)([^\\s-]\\S*)\\s+(starting|running|ending)(?:\\s+(.*))?");
 
     private final String pool;
     private final List<String> program;
@@ -73,7 +72,8 @@ public final class CommandProvider implements NodeProvider {
         Map<String, Node> nodes = new LinkedHashMap<>();
         String problem = "";
         String managedBy = "";
-        for (String line : output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+        for (String line :
+                output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
             String[] words = line.split("\\s+", 2);
             String rest = words.length > 1 ? words[1] : "";
             switch (words[0].toLowerCase(Locale.ROOT)) {
@@ -87,7 +87,9 @@ public final class CommandProvider implements NodeProvider {
                     require(node.matches(), "'node ID starting|running|ending [PROBLEM]'", line);
                     require(!nodes.containsKey(node.group(1)), "each node once", line);
                     State state = State.valueOf(node.group(2).toUpperCase(Locale.ROOT));
-                    nodes.put(node.group(1), new Node(node.group(1), state, node.group(3) == null ? "" : shown(node.group(3))));
+                    nodes.put(
+                            node.group(1),
+                            new Node(node.group(1), state, node.group(3) == null ? "" : shown(node.group(3))));
                 }
                 case "problem" -> problem = shown(rest);
                 case "managed-by" -> managedBy = shown(rest);

@@ -49,7 +49,8 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
         Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));
         pool.resources()
                 .amounts()
-                .forEach((name, amount) -> resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));
+                .forEach((name, amount) ->
+                        resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));
         return ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));
     }
 

@@ -57,7 +57,10 @@ public final class ProcessMain {
         given = config.whole();
         System.setProperty("config.strategy", Loading.class.getName());
         // System properties also override a file that the program loads by its name.
-        config.own().entrySet().forEach(setting -> setProperty(setting.getKey(), setting.getValue().unwrapped()));
+        config.own()
+                .entrySet()
+                .forEach(setting ->
+                        setProperty(setting.getKey(), setting.getValue().unwrapped()));
         ConfigFactory.invalidateCaches();
         if (config.mainClass().isEmpty()) {
             Swell.get(ActorSystem.create(Behaviors.empty(), config.system(), ConfigFactory.load()));

@@ -105,7 +105,10 @@ public final class ProcessesProvider implements NodeProvider {
         }
         crashes.forEach((id, crash) -> nodes.add(new Node(id, State.STARTING, crash.cause())));
         return new NodeListing(
-                (int) nodes.stream().filter(node -> node.state() != State.ENDING).count(), nodes);
+                (int) nodes.stream()
+                        .filter(node -> node.state() != State.ENDING)
+                        .count(),
+                nodes);
     }
 
     private void noteChanges(Set<String> members) {
@@ -122,7 +125,9 @@ public final class ProcessesProvider implements NodeProvider {
             }
             String cause = child.getValue().cause();
             if (!joined.remove(id) && !removed.contains(id)) {
-                crashes.put(id, new Crash(cause, now + AFTER_CRASH.after(++crashesInRow).toNanos()));
+                crashes.put(
+                        id,
+                        new Crash(cause, now + AFTER_CRASH.after(++crashesInRow).toNanos()));
             }
             children.remove(id);
             ended.add(id);

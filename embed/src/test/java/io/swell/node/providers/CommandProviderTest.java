@@ -40,8 +40,14 @@ class CommandProviderTest {
 
     @Test
     void readsAListingInAnyLetterCaseAndLineEnding() throws IOException {
-        assertThat(CommandProvider.parse("\uFEFFOrdered 3\r\n\r\nnode\ti-1\tRUNNING\r\nnode i-2 starting no \u001b room\r\n"
-                        + "problem quota of 2\r\nmanaged-by a policy\r\n"))
+        assertThat(CommandProvider.parse(String.join(
+                        "\r\n",
+                        "\uFEFFOrdered 3",
+                        "",
+                        "node\ti-1\tRUNNING",
+                        "node i-2 starting no \u001b room",
+                        "problem quota of 2",
+                        "managed-by a policy")))
                 .isEqualTo(new NodeListing(
                         3,
                         List.of(new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING, "no room")),
@@ -61,7 +67,8 @@ class CommandProviderTest {
         "ordered 1;nod a running, was: nod a running"
     })
     void refusesAListingThatItDoesNotUnderstand(String lines, String message) {
-        assertThatThrownBy(() -> CommandProvider.parse(lines.replace(';', '\n'))).hasMessageContaining(message);
+        assertThatThrownBy(() -> CommandProvider.parse(lines.replace(';', '\n')))
+                .hasMessageContaining(message);
     }
 
     @Test
@@ -116,8 +123,8 @@ class CommandProviderTest {
                 esac
                 """);
         assertThat(aws.toFile().setExecutable(true)).isTrue();
-        CommandProvider provider = running("PATH=$PWD:$PATH exec bash '"
-                + Path.of("../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
+        CommandProvider provider = running(
+                "PATH=$PWD:$PATH exec bash '" + Path.of("../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
 
         NodeListing listing = provider.list();
         provider.growTo(3);
@@ -139,7 +146,8 @@ class CommandProviderTest {
     }
 
     private ProcessHandle handleIn(String file) throws IOException {
-        return ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve(file)).strip()))
+        return ProcessHandle.of(
+                        Long.parseLong(Files.readString(folder.resolve(file)).strip()))
                 .orElseThrow();
     }
 

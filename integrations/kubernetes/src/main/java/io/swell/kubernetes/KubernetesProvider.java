@@ -92,7 +92,8 @@ public final class KubernetesProvider implements NodeProvider {
 
     /** KEDA also scales through a HorizontalPodAutoscaler. */
     private String otherScaler() throws IOException, InterruptedException {
-        for (JsonNode scaler : api().get(path("/apis/autoscaling/v2", "horizontalpodautoscalers")).path("items")) {
+        for (JsonNode scaler : api().get(path("/apis/autoscaling/v2", "horizontalpodautoscalers"))
+                .path("items")) {
             JsonNode target = scaler.at("/spec/scaleTargetRef");
             if (target.path("kind").asText().equals("Deployment")
                     && target.path("name").asText().equals(settings.deployment())) {
@@ -195,18 +196,26 @@ public final class KubernetesProvider implements NodeProvider {
 
     /** False if the Deployment has changed since it was read. */
     private boolean scale(JsonNode deployment, int replicas) throws IOException, InterruptedException {
-        Map<String, Object> metadata = Map.of(
-                "name", settings.deployment(), "resourceVersion", deployment.at("/metadata/resourceVersion"));
+        Map<String, Object> metadata =
+                Map.of("name", settings.deployment(), "resourceVersion", deployment.at("/metadata/resourceVersion"));
         return api().replace(
-                path("/apis/apps/v1", "deployments/" + settings.deployment() + "/scale"),
-                Map.of("apiVersion", "autoscaling/v1", "kind", "Scale", "metadata", metadata, "spec", Map.of("replicas", replicas)));
+                        path("/apis/apps/v1", "deployments/" + settings.deployment() + "/scale"),
+                        Map.of(
+                                "apiVersion",
+                                "autoscaling/v1",
+                                "kind",
+                                "Scale",
+                                "metadata",
+                                metadata,
+                                "spec",
+                                Map.of("replicas", replicas)));
     }
 
     private void annotate(String pod, Map<String, ? extends @Nullable String> annotations)
             throws IOException, InterruptedException {
         api().patch(
-                path("/api/v1", "pods/" + URLEncoder.encode(pod, StandardCharsets.UTF_8)),
-                Map.of("metadata", Map.of("annotations", annotations)));
+                        path("/api/v1", "pods/" + URLEncoder.encode(pod, StandardCharsets.UTF_8)),
+                        Map.of("metadata", Map.of("annotations", annotations)));
     }
 
     private String path(String group, String resource) {

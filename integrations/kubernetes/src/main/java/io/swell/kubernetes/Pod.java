@@ -99,7 +99,8 @@ record Pod(String name, String template, Stage stage, boolean runs, boolean isMa
         if (!NORMAL_WAITS.contains(reason) && !reason.equals("CrashLoopBackOff")) {
             return reasonOf(waiting);
         }
-        JsonNode end = container.at(container.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
+        JsonNode end =
+                container.at(container.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
         if (end.isMissingNode()) {
             return "";
         }

@@ -21,7 +21,9 @@ record Workload(JsonNode deployment, List<Pod> pods) {
     static String selectorOf(JsonNode deployment) {
         StringJoiner selector = new StringJoiner(",");
         JsonNode labels = deployment.at("/spec/selector/matchLabels");
-        labels.fieldNames().forEachRemaining(key -> selector.add(key + "=" + labels.path(key).asText()));
+        labels.fieldNames()
+                .forEachRemaining(
+                        key -> selector.add(key + "=" + labels.path(key).asText()));
         return selector.toString();
     }
 
@@ -63,7 +65,8 @@ record Workload(JsonNode deployment, List<Pod> pods) {
             return Optional.of("a rollout runs, whose ReplicaSets would share the reduction");
         } else if (victim.stage() == Stage.READY) {
             return Optional.of("it is still ready; its readiness probe must ask /ready");
-        } else if (status("observedGeneration") < deployment.at("/metadata/generation").asLong()
+        } else if (status("observedGeneration")
+                        < deployment.at("/metadata/generation").asLong()
                 || status("replicas") != active.size()
                 || status("readyReplicas") != ready
                 || active.size() > replicas()

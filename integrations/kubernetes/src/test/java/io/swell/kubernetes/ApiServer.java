@@ -81,7 +81,9 @@ final class ApiServer implements AutoCloseable {
     synchronized Map<String, String> annotations(String pod) {
         Map<String, String> found = new LinkedHashMap<>();
         JsonNode annotations = JSON.valueToTree(pods).path(pod).at("/metadata/annotations");
-        annotations.fieldNames().forEachRemaining(key -> found.put(key, annotations.path(key).asText()));
+        annotations
+                .fieldNames()
+                .forEachRemaining(key -> found.put(key, annotations.path(key).asText()));
         return found;
     }
 
@@ -98,7 +100,8 @@ final class ApiServer implements AutoCloseable {
             case "GET pods?labelSelector=app%3Dswell" -> reply(exchange, 200, Map.of("items", pods.values()));
             case "GET horizontalpodautoscalers" -> reply(exchange, 200, Map.of("items", scalers));
             case "PUT deployments/nodes/scale" -> {
-                boolean isCurrent = body.at("/metadata/resourceVersion").asText().equals("7") && conflicts-- <= 0;
+                boolean isCurrent =
+                        body.at("/metadata/resourceVersion").asText().equals("7") && conflicts-- <= 0;
                 if (isCurrent) {
                     deployment("{spec: " + body.path("spec") + "}");
                 }

@@ -166,7 +166,9 @@ class KubernetesProviderTest {
         api.pod("evicted", "{status: {phase: 'Failed'}}");
         api.pod("foreign", "{metadata: {ownerReferences: [{name: 'nodes-gpu-a'}]}}");
         api.pod("typo", PENDING);
-        api.pod("typo", "{status: {containerStatuses: [{state: {waiting: {reason: 'ErrImagePull', message: 'not found'}}}]}}");
+        api.pod(
+                "typo",
+                "{status: {containerStatuses: [{state: {waiting: {reason: 'ErrImagePull', message: 'not found'}}}]}}");
         api.pod("crash", UNREADY);
         api.pod(
                 "crash",
@@ -179,7 +181,10 @@ class KubernetesProviderTest {
                         new Node("empty", State.ENDING),
                         new Node("stuck", State.STARTING, "Unschedulable: Insufficient cpu"),
                         new Node("typo", State.STARTING, "ErrImagePull: not found"),
-                        new Node("crash", State.STARTING, "container swell crashed with exit code 2 (Error): no such key"));
+                        new Node(
+                                "crash",
+                                State.STARTING,
+                                "container swell crashed with exit code 2 (Error): no such key"));
     }
 
     @Test
