@@ -10,7 +10,7 @@ import scala.collection.immutable.Seq;
 
 /**
  * Akka's check that all nodes remove lost nodes in the same way. For it, {@link SwellDowningProvider} and Akka's split brain
- * resolver count as the same: a cluster may have both while it is upgraded. Named by {@code
+ * resolver count as the same: a cluster may have both while its nodes adopt {@code swell-node.conf}. Named by {@code
  * akka.cluster.configuration-compatibility-check.checkers}.
  */
 public final class DowningProviderCheck extends JoinConfigCompatChecker {
@@ -29,7 +29,7 @@ public final class DowningProviderCheck extends JoinConfigCompatChecker {
         return akkas.check(withAkkasProvider(toCheck), withAkkasProvider(actual));
     }
 
-    static boolean hasSwellsProvider(Config config) {
+    private static boolean hasSwellsProvider(Config config) {
         return config.hasPath(PROVIDER) && config.getString(PROVIDER).equals(SwellDowningProvider.class.getName());
     }
 

@@ -1,7 +1,6 @@
 package io.swell.node.membership;
 
 import akka.actor.ActorSystem;
-import akka.actor.ExtendedActorSystem;
 import akka.actor.Props;
 import akka.cluster.Cluster;
 import akka.cluster.DowningProvider;
@@ -35,7 +34,6 @@ public final class SwellDowningProvider extends DowningProvider {
     public SwellDowningProvider(ActorSystem system) {
         this.system = system;
         this.settings = new SplitBrainResolverSettings(system.settings().config());
-        JoinMessageSerializer.install((ExtendedActorSystem) system); // Akka calls this before the node joins
     }
 
     /**
