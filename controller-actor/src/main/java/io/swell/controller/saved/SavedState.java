@@ -6,6 +6,7 @@ import akka.cluster.typed.Cluster;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.file.DamagedState;
 import io.swell.controller.saved.file.FileClaim;
+import io.swell.controller.saved.file.LaterState;
 import io.swell.controller.saved.file.SavedEntry;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.controller.saved.file.StateFile;
@@ -44,6 +45,9 @@ public final class SavedState implements Closeable {
 
     /** End of the name of files that were not read. */
     private static final String UNREAD = "unread";
+
+    private static final String WITHOUT_THE_FILE =
+            "using those of other nodes. If no node has them, deployments that were only applied end, and changed ones go back to the configuration file.";
 
     private static final int LONGEST_LINE_LOGGED = 100;
 
@@ -184,13 +188,23 @@ public final class SavedState implements Closeable {
                     file.toAbsolutePath());
         } catch (DamagedState e) {
             LOG.warn(
-                    "The saved targets and manual orders are damaged; using those of other nodes, or the configuration. file={} why={} movedTo={}",
+                    "The saved targets, manual orders and applied configurations are damaged; " + WITHOUT_THE_FILE
+                            + " Apply and order again what is missing. file={} why={} movedTo={}",
                     file,
                     e.getMessage(),
                     setAside("damaged"));
+        } catch (LaterState e) {
+            LOG.warn(
+                    "The saved targets, manual orders and applied configurations are of a later version of Swell; "
+                            + WITHOUT_THE_FILE
+                            + " Start that version again, or apply and order again what is missing. file={} why={} movedTo={}",
+                    file,
+                    e.getMessage(),
+                    setAside(UNREAD));
         } catch (IOException e) {
             LOG.warn(
-                    "The saved targets and manual orders cannot be read; using those of other nodes, or the configuration. Once the file can be read, start this node again. file={} why={} movedTo={}",
+                    "The saved targets, manual orders and applied configurations cannot be read; " + WITHOUT_THE_FILE
+                            + " Once the file can be read, start this node again. file={} why={} movedTo={}",
                     file,
                     e.toString(),
                     setAside(UNREAD));

@@ -186,8 +186,9 @@ class StateStoreTest {
         Files.writeString(file(), "swell-state 1\nterm controller 57 57:1\nchecksum 00000000\n");
 
         try (ControllerFixture cluster = start()) {
-            ActorRef<ControllerCommand> controller =
-                    LoggingTestKit.warn("are damaged").expect(cluster.kit.system(), cluster::start);
+            ActorRef<ControllerCommand> controller = LoggingTestKit.warn("applied configurations are damaged")
+                    .withMessageRegex("Apply and order again")
+                    .expect(cluster.kit.system(), cluster::start);
             assertThat(cluster.introduced(controller).number()).isEqualTo(1);
             assertThat(cluster.status(controller).deployments().get(0).target()).isZero();
         }
@@ -195,6 +196,17 @@ class StateStoreTest {
         assertThat(StateFile.read(file(), unreadable -> {}))
                 .extracting(SavedEntry::kind)
                 .contains(Kind.TERM, Kind.TARGET);
+    }
+
+    @Test
+    void aFileOfALaterVersionIsKeptAndNotCalledDamaged() throws IOException {
+        Files.writeString(file(), "swell-state 2\n");
+
+        try (ControllerFixture cluster = start()) {
+            cluster.introduced(LoggingTestKit.warn("applied configurations are of a later version")
+                    .expect(cluster.kit.system(), cluster::start));
+        }
+        assertThat(folder.resolve(file().getFileName() + ".unread")).hasContent("swell-state 2");
     }
 
     /** The node's cluster gives up in favour of another one, which the node joins after a restart. */

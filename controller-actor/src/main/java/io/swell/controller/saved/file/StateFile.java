@@ -106,20 +106,21 @@ public final class StateFile {
      * @param unreadable receives lines of another form, which a later version may have written
      * @throws DamagedState if no version can read it
      * @throws java.nio.file.NoSuchFileException if there is none
-     * @throws IOException if it cannot be read now, or only by a later version
+     * @throws LaterState if only a later version can
+     * @throws IOException if it cannot be read now
      */
     public static List<SavedEntry> read(Path file, Consumer<String> unreadable) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int end = bytes.length - CHECKSUM_BYTES;
-        if (end < 0 || !new String(bytes, 0, TITLE.length(), StandardCharsets.UTF_8).equals(TITLE)) {
-            throw new DamagedState("is not a state file of Swell, or incomplete");
-        }
-        String version = new String(bytes, 0, Math.min(end, LONGEST_TITLE), StandardCharsets.UTF_8)
+        String version = new String(bytes, 0, Math.min(bytes.length, LONGEST_TITLE), StandardCharsets.UTF_8)
                 .lines()
                 .findFirst()
                 .orElse("");
         if (LATER.matcher(version).matches()) {
-            throw new IOException("is of a later version of Swell: " + version);
+            throw new LaterState(version);
+        }
+        if (end < 0 || !version.startsWith(TITLE)) {
+            throw new DamagedState("is not a state file of Swell, or incomplete");
         }
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, end);
