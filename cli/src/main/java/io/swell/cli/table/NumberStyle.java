@@ -1,5 +1,6 @@
 package io.swell.cli.table;
 
+import io.swell.shared.input.WrittenNumber;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,8 @@ final class NumberStyle {
      */
     BigDecimal parse(String text) {
         try {
-            return decimal == '.' && isPlain(text) ? new BigDecimal(text) : new BigDecimal(plain(text));
+            WrittenNumber.requireShort(text);
+            return WrittenNumber.parse(decimal == '.' && isPlain(text) ? text : plain(text));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("must be a number", e);
         }

@@ -60,7 +60,7 @@ public final class WrittenDuration {
         BigDecimal nanos = BigDecimal.ZERO;
         Matcher term = TERM.matcher(text);
         int end = 0;
-        for (; term.find(end) && term.start() == end; end = term.end()) {
+        for (; term.region(end, text.length()).lookingAt(); end = term.end()) {
             BigDecimal unit = UNITS.get(term.group(2));
             if (unit == null) {
                 return Optional.empty();

@@ -42,6 +42,24 @@ class ConfigurationLimitsTest {
                 .hasMessage(file + " " + FEW_LEVELS);
     }
 
+    /** Each would take minutes if it were calculated. # stands for a million digits, _ for as many spaces. */
+    @ParameterizedTest
+    @CsvSource({
+        "replicas, 1#", "replicas, 1e99999999", "autoscaling.upscaling-factor, 1#", "autoscaling.slo.violations, 1#%",
+                "autoscaling.slo.violations, 1e99999999%",
+        "autoscaling.upscale-delay, 1#s", "autoscaling.upscale-delay, 1s_!", "resources.memory, 1#KiB",
+                "resources.memory, 1e99999999KiB", "resources.memory, 1e-99999999KiB"
+    })
+    void refusesHugeNumbersInAShortMessage(String key, String value) throws IOException {
+        String written = value.replace("#", "0".repeat(1_000_000)).replace("_", " ".repeat(1_000_000));
+        Path file = save("search." + key + " = \"" + written + "\"");
+
+        assertThatThrownBy(() -> Reading.deployments(file))
+                .isInstanceOf(InvalidConfiguration.class)
+                .hasMessageStartingWith("swell.deployments.search." + key + " must")
+                .satisfies(refusal -> assertThat(refusal.getMessage()).hasSizeLessThan(1_000));
+    }
+
     /** What is read can also be sent and saved. */
     @Test
     void permitsAsManyLevelsInAFileAsInAMessage() throws IOException {

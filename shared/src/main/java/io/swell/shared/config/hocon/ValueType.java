@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.swell.shared.input.WrittenDuration;
+import io.swell.shared.input.WrittenNumber;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -12,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Reads one type of value. It is stricter than HOCON, which would read 3.7 replicas as 3, and 30 as 30 milliseconds
@@ -38,10 +40,8 @@ public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> pars
             new ValueType<>("must be a share such as 1% or 0.01", 0.5, ValueType::share);
 
     /** In bytes. */
-    public static final ValueType<Double> MEMORY_SIZE = new ValueType<>(
-            "must be a memory size such as 64KiB",
-            65_536.0,
-            value -> value.atKey("it").getMemorySize("it").toBytesBigInteger().doubleValue());
+    public static final ValueType<Double> MEMORY_SIZE =
+            new ValueType<>("must be a memory size such as 64KiB", 65_536.0, ValueType::bytes);
 
     public static final ValueType<Path> PATH =
             new ValueType<>("must be the path of a file", Path.of("file"), value -> Path.of(text(value)));
@@ -52,6 +52,8 @@ public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> pars
             new ValueType<>("must be a time zone such as Europe/Berlin", ZoneOffset.UTC, ValueType::zone);
 
     public static final ValueType<String> TEXT = new ValueType<>("must be text", "text", ValueType::text);
+
+    private static final Pattern HUGE_EXPONENT = Pattern.compile("[eE][+-]?\\p{Nd}{4}");
 
     public Optional<T> read(ConfigValue value) {
         try {
@@ -87,19 +89,29 @@ public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> pars
     private static double share(ConfigValue value) {
         String text = String.valueOf(value.unwrapped()).strip();
         return text.endsWith("%")
-                ? new BigDecimal(text.substring(0, text.length() - 1).strip())
-                        .movePointLeft(2)
+                ? WrittenNumber.parse(text.substring(0, text.length() - 1).strip())
+                        .scaleByPowerOfTen(-2)
                         .doubleValue()
                 : number(value).doubleValue();
     }
 
     private static BigDecimal number(ConfigValue value) {
-        return new BigDecimal(String.valueOf(value.unwrapped()).strip());
+        return WrittenNumber.parse(String.valueOf(value.unwrapped()).strip());
+    }
+
+    /** HOCON would write out all digits of the number before the unit. */
+    private static double bytes(ConfigValue value) {
+        String text = WrittenNumber.requireShort(String.valueOf(value.unwrapped()));
+        if (HUGE_EXPONENT.matcher(text).find()) {
+            throw new IllegalArgumentException("no size");
+        }
+        return value.atKey("it").getMemorySize("it").toBytesBigInteger().doubleValue();
     }
 
     /** Also accepts what HOCON accepts, such as negative durations and exponents. */
     private static Duration duration(ConfigValue value) {
-        String text = String.valueOf(value.unwrapped()).strip();
+        String text =
+                WrittenNumber.requireShort(String.valueOf(value.unwrapped()).strip());
         Optional<Duration> written = WrittenDuration.parse(text);
         if (written.isPresent()) {
             return written.get();
