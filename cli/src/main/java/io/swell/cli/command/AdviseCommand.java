@@ -1,7 +1,6 @@
 package io.swell.cli.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.ReplayText;
 import io.swell.cli.simulate.Replay;
@@ -10,6 +9,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Json;
 import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.Advisor;
 import io.swell.simulator.replay.Replayer;
@@ -58,7 +58,7 @@ final class AdviseCommand extends Subcommand {
         DeploymentId deployment = flags.deployment(name);
         Advice advice = load.isEmpty() ? node.connect(flags).advice(deployment) : ofFiles(flags);
         if (node.json()) {
-            streams().out().println(new JsonMapper().writeValueAsString(advice));
+            streams().out().println(Json.MAPPER.writeValueAsString(advice));
         } else {
             ReplayText.lines(advice).forEach(streams().out()::println);
         }

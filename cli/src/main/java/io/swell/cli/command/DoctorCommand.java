@@ -1,6 +1,5 @@
 package io.swell.cli.command;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.doctor.MessageClasses;
 import io.swell.cli.doctor.NodeSetup;
@@ -16,6 +15,7 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ final class DoctorCommand extends Subcommand {
 
     private void print() throws IOException {
         if (node.json()) {
-            streams().out().println(new JsonMapper().writeValueAsString(Map.of("findings", findings)));
+            streams().out().println(Json.MAPPER.writeValueAsString(Map.of("findings", findings)));
         } else if (findings.isEmpty()) {
             streams().out().println("no findings in " + String.join(", ", examined));
         } else {

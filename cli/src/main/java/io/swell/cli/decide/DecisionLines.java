@@ -1,10 +1,10 @@
 package io.swell.cli.decide;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.input.InputLines;
+import io.swell.shared.input.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionLines {
 
     private static final int LONGEST_LINE = 10_000;
-
-    private static final JsonMapper WRITER = new JsonMapper();
 
     private final Function<Step, Answer> dryRun;
     private final PrintStream out;
@@ -68,7 +66,7 @@ public final class DecisionLines {
             json.putNull("desired");
         }
         json.put("target", answer.target()).put("reason", answer.reason());
-        out.println(WRITER.writeValueAsString(json));
+        out.println(Json.MAPPER.writeValueAsString(json));
         out.flush();
     }
 }

@@ -4,18 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.swell.shared.input.Json;
 import java.util.OptionalInt;
 
 /** Reads a node's answers. Later versions may have additional fields. */
 final class NodeAnswers {
 
-    private static final ObjectReader READER = new JsonMapper()
+    private static final ObjectReader READER = Json.MAPPER
             .reader()
             .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-
-    private static final JsonMapper WRITER = new JsonMapper();
 
     private NodeAnswers() {}
 
@@ -26,7 +24,7 @@ final class NodeAnswers {
     }
 
     static String write(Object value) throws JsonProcessingException {
-        return WRITER.writeValueAsString(value);
+        return Json.MAPPER.writeValueAsString(value);
     }
 
     static <T> T read(String json, Class<T> type) throws JsonProcessingException {

@@ -2,8 +2,8 @@ package io.swell.controller.saved;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.shared.input.Json;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus.Trial;
 import io.swell.shared.protocol.Term;
@@ -42,7 +42,6 @@ public record AppliedDeployment(
      */
     public record Canary(String configuration, double share, long untilMillis) {}
 
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String CONFIGURATION = "configuration";
     private static final String BEFORE = "before";
     private static final String CANARY = "canary";
@@ -58,7 +57,7 @@ public record AppliedDeployment(
      */
     public static AppliedDeployment parse(String text) {
         try {
-            JsonNode entry = JSON.readTree(text);
+            JsonNode entry = Json.MAPPER.readTree(text);
             return new AppliedDeployment(
                     new Term(number(entry, "term"), number(entry, "holder")),
                     number(entry, "version"),
@@ -79,27 +78,28 @@ public record AppliedDeployment(
     }
 
     public String text() {
-        ObjectNode entry = JSON.createObjectNode()
+        ObjectNode entry = Json.MAPPER
+                .createObjectNode()
                 .put("term", term.number())
                 .put("holder", term.holder())
                 .put("version", version)
                 .put("at", atMillis);
         try {
             if (configuration.isPresent()) {
-                entry.set(CONFIGURATION, JSON.readTree(configuration.get()));
+                entry.set(CONFIGURATION, Json.MAPPER.readTree(configuration.get()));
             }
             if (before.isPresent()) {
-                entry.set(BEFORE, JSON.readTree(before.get()));
+                entry.set(BEFORE, Json.MAPPER.readTree(before.get()));
             }
             if (canary.isPresent()) {
                 ObjectNode plan = entry.putObject(CANARY);
-                plan.set(CONFIGURATION, JSON.readTree(canary.get().configuration()));
+                plan.set(CONFIGURATION, Json.MAPPER.readTree(canary.get().configuration()));
                 plan.put(SHARE, canary.get().share()).put(UNTIL, canary.get().untilMillis());
             }
             if (trial != Trial.NONE) {
                 entry.put(TRIAL, trial.name()).put(WHY, why);
             }
-            return JSON.writeValueAsString(entry);
+            return Json.MAPPER.writeValueAsString(entry);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a configuration is always JSON", e);
         }

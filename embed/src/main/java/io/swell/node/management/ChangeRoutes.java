@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.ChangeView;
 import io.swell.node.management.view.IntervalView;
@@ -15,6 +14,7 @@ import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.DurationText;
+import io.swell.shared.input.Json;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.WrittenDuration;
 import io.swell.shared.protocol.ChangeAnswer;
@@ -45,7 +45,6 @@ final class ChangeRoutes {
     private static final Set<String> OF_REMOVAL = Set.of("version", "dry-run", "reason");
     private static final Set<String> OF_INTERVAL = Set.of("dry-run", "reason");
     private static final String INTERVAL_RULE = "must be such as {\"interval\": \"500ms\"}";
-    private static final JsonMapper JSON = new JsonMapper();
     private static final double LARGEST_CANARY = 0.5;
     private static final Duration USUAL_CANARY = Duration.ofMinutes(5);
 
@@ -128,7 +127,8 @@ final class ChangeRoutes {
 
     private static Duration interval(String body) {
         try {
-            return WrittenDuration.parse(JSON.readTree(body).path("interval").asText())
+            return WrittenDuration.parse(
+                            Json.MAPPER.readTree(body).path("interval").asText())
                     .orElseThrow(() -> Refusal.badRequest("body", INTERVAL_RULE, body));
         } catch (JsonProcessingException e) {
             throw Refusal.badRequest("body", INTERVAL_RULE, body);

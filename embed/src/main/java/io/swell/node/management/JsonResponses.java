@@ -6,15 +6,13 @@ import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.ErrorView;
+import io.swell.shared.input.Json;
 import java.time.Duration;
 
 /** Creates responses in JSON, one line each. */
 public final class JsonResponses {
-
-    private static final JsonMapper WRITER = new JsonMapper();
 
     private JsonResponses() {}
 
@@ -24,7 +22,7 @@ public final class JsonResponses {
 
     /** An earlier answer, with its age in the header {@code Age} and the field {@code secondsOld}. */
     static HttpResponse old(Record view, Duration age) {
-        ObjectNode fields = WRITER.valueToTree(view);
+        ObjectNode fields = Json.MAPPER.valueToTree(view);
         return of(StatusCodes.OK, fields.put("secondsOld", age.toSeconds()))
                 .addHeader(RawHeader.create("Age", Long.toString(age.toSeconds())));
     }
@@ -37,7 +35,7 @@ public final class JsonResponses {
         try {
             return HttpResponse.create()
                     .withStatus(status)
-                    .withEntity(ContentTypes.APPLICATION_JSON, WRITER.writeValueAsString(view) + "\n");
+                    .withEntity(ContentTypes.APPLICATION_JSON, Json.MAPPER.writeValueAsString(view) + "\n");
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a view is always JSON", e);
         }

@@ -3,10 +3,10 @@ package io.swell.node.management;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Json;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.WrittenDuration;
 import java.time.Duration;
@@ -31,7 +31,7 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
     private static final int DEEPEST = 8;
     private static final int LONGEST_REASON = 200;
 
-    private static final ObjectReader READER = new JsonMapper().reader();
+    private static final ObjectReader READER = Json.MAPPER.reader();
 
     /**
      * Reads the body and adds the parameters of the URL.

@@ -9,8 +9,8 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.node.page.view.RowView;
+import io.swell.shared.input.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,8 +63,6 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
     record News(long version, ByteString json) {}
 
     private record Row(RowView view, String json, long version) {}
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Supplier<CompletionStage<Overview>> fetch;
     private final LongSupplier nanoTime;
@@ -191,7 +189,7 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
 
     private static String json(Object view) {
         try {
-            return JSON.writeValueAsString(view);
+            return Json.MAPPER.writeValueAsString(view);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a view is always JSON", e);
         }

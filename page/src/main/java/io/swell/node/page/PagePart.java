@@ -8,7 +8,6 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.JsonResponses;
 import io.swell.node.management.ManagementPart;
@@ -18,6 +17,7 @@ import io.swell.node.management.RequestBody;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.Json;
 import io.swell.simulator.replay.SettingChanges;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,6 @@ public final class PagePart implements ManagementPart {
 
     private static final class Routes implements Answers {
 
-        private static final JsonMapper JSON = new JsonMapper();
         private static final Duration PAUSE = Duration.ofSeconds(1);
 
         /** Nodes come and go slowly, and each viewer asks for all deployments anew. */
@@ -132,7 +131,8 @@ public final class PagePart implements ManagementPart {
         private static Map<String, String> changes(String body) {
             Optional<Map<String, String>> changes;
             try {
-                changes = Optional.ofNullable(JSON.readValue(body, new TypeReference<TreeMap<String, String>>() {}));
+                changes = Optional.ofNullable(
+                        Json.MAPPER.readValue(body, new TypeReference<TreeMap<String, String>>() {}));
             } catch (JsonProcessingException e) {
                 changes = Optional.empty();
             }
@@ -154,7 +154,7 @@ public final class PagePart implements ManagementPart {
 
         private static String json(Object view) {
             try {
-                return JSON.writeValueAsString(view);
+                return Json.MAPPER.writeValueAsString(view);
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException("a view is always JSON", e);
             }

@@ -3,7 +3,7 @@ package io.swell.shared.input;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Limits how often a failure's stack trace is logged, since a handler may fail thousands of times per second. */
+/** Limits how often a failure is logged, since it may happen thousands of times per second. Not thread-safe. */
 public final class TraceLimit {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);

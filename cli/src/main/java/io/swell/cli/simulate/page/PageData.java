@@ -1,11 +1,11 @@
 package io.swell.cli.simulate.page;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.cli.simulate.report.Report;
+import io.swell.shared.input.Json;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.frontier.Frontier;
 import io.swell.simulator.timeline.LoadTimeline;
@@ -44,7 +44,7 @@ final class PageData {
         }
         report.frontier().ifPresent(frontier -> put(json.putArray("frontier"), frontier));
         try {
-            return new JsonMapper().writeValueAsString(json);
+            return Json.MAPPER.writeValueAsString(json);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,10 +1,10 @@
 package io.swell.cli.simulate.report;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Json;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.TargetChange;
 import io.swell.simulator.frontier.Frontier;
@@ -23,8 +23,6 @@ import java.util.OptionalDouble;
  */
 public final class OutcomeJson {
 
-    private static final JsonMapper WRITER = new JsonMapper();
-
     private final Report report;
 
     private OutcomeJson(Report report) {
@@ -38,7 +36,7 @@ public final class OutcomeJson {
      */
     public static void write(Path file, Report report) {
         try {
-            Files.writeString(file, WRITER.writeValueAsString(new OutcomeJson(report).all()) + "\n");
+            Files.writeString(file, Json.MAPPER.writeValueAsString(new OutcomeJson(report).all()) + "\n");
         } catch (IOException e) {
             throw BadInput.of("--json", "must be a file that can be written", e);
         }
