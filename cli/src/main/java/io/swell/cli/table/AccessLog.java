@@ -24,6 +24,7 @@ final class AccessLog {
 
     private final BufferedReader text;
     private final LogFormat format;
+    private final ContainerLines container = new ContainerLines(LONGEST_LINE);
 
     /** The median of the first lines. A time that is years from it is wrong. */
     private final Instant usual;
@@ -42,7 +43,11 @@ final class AccessLog {
             // a pipe delivers it in pieces
         }
         text.reset();
-        List<String> lines = sample.flip().toString().lines().map(String::strip).toList();
+        List<String> lines = sample.flip()
+                .toString()
+                .lines()
+                .map(new ContainerLines(LONGEST_LINE)::unwrap)
+                .toList();
         Map<LogFormat, List<Instant>> times = new EnumMap<>(LogFormat.class);
         for (LogFormat format : LogFormat.values()) {
             times.put(
@@ -106,6 +111,6 @@ final class AccessLog {
                 line.append((char) c);
             }
         }
-        return c < 0 && line.isEmpty() ? null : line.toString().strip();
+        return c < 0 && line.isEmpty() ? null : container.unwrap(line.toString());
     }
 }

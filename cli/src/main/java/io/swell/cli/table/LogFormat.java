@@ -2,7 +2,8 @@ package io.swell.cli.table;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.swell.shared.input.Json;
+import io.swell.shared.input.WrittenDuration;
 import io.swell.simulator.trace.ServiceLaw;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -40,18 +41,20 @@ enum LogFormat {
      */
     record Line(Instant at, double seconds) {}
 
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String ISO_TIME = "(\\d{4}-\\d\\d-\\d\\dT[\\d:.Z+-]++)";
 
-    /** Up to the request. Virtual hosts and syslog put further fields in front. */
+    /** What syslog, {@code docker compose logs} or {@code kubectl logs --timestamps} put in front; also a virtual host. */
+    private static final String PREFIX = "[^\"]*?";
+
+    /** Up to the request. */
     private static final Pattern COMMON_HEAD =
-            Pattern.compile("[^\"]*? \\[(\\d\\d/\\p{Alpha}{3}/\\d{4}:[^\\]]++)\\] (?=\")");
+            Pattern.compile(PREFIX + " \\[(\\d\\d/\\p{Alpha}{3}/\\d{4}:[^\\]]++)\\] (?=\")");
 
     /** Texts of clients, which must not be taken for durations. */
     private static final Pattern QUOTED =
             Pattern.compile("(?<!=)\"(?:[^\"\\\\]++|\\\\.)*+\"?|=\"(?![\\d.]++\")[^\"]*+\"|=\"([\\d.]++)\"");
 
-    private static final Pattern NGINX_SECONDS = Pattern.compile(" (?:rt=|request_time=)?(\\d++\\.\\d{3})(?!\\S)");
+    private static final Pattern NGINX_SECONDS = Pattern.compile(" (?:rt=|request_time=)?(\\d++\\.\\d{3})s?(?!\\S)");
     private static final Pattern TRAEFIK_MILLIS = Pattern.compile(" (\\d++)ms$");
 
     /** A single number after status and size; two are the bytes of {@code combinedio}. */
@@ -59,14 +62,14 @@ enum LogFormat {
 
     /** Bytes received and sent, duration, upstream time. Istio has further fields before them. */
     private static final Pattern ENVOY_LINE =
-            Pattern.compile("\\[" + ISO_TIME + "\\] \".*? \\d++ \\d++ (\\d++) [\\d-]++ \"");
+            Pattern.compile(PREFIX + "\\[" + ISO_TIME + "\\] \".*? \\d++ \\d++ (\\d++) [\\d-]++ \"");
 
-    private static final Pattern ALB_LINE = Pattern.compile("(?:https?|h2|grpcs|wss?) " + ISO_TIME
+    private static final Pattern ALB_LINE = Pattern.compile(PREFIX + "(?:https?|h2|grpcs|wss?) " + ISO_TIME
             + " \\S++ \\S++ \\S++ ([\\d.-]++) ([\\d.-]++) ([\\d.-]++) (?:.* " + ISO_TIME + " \")?");
 
     /** The timers TR/Tw/Tc/Tr/Ta, in milliseconds. */
-    private static final Pattern HAPROXY_LINE = Pattern.compile(
-            "[^\"]*? \\[(\\d\\d/\\p{Alpha}{3}/[\\d:.]++)\\] \\S++ \\S++ (-?\\d++)/(-?\\d++)/-?\\d++/-?\\d++/\\+?(\\d++) ");
+    private static final Pattern HAPROXY_LINE = Pattern.compile(PREFIX
+            + " \\[(\\d\\d/\\p{Alpha}{3}/[\\d:.]++)\\] \\S++ \\S++ (-?\\d++)/(-?\\d++)/-?\\d++/-?\\d++/\\+?(\\d++) ");
 
     private static final DateTimeFormatter COMMON_TIME = new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
@@ -151,15 +154,23 @@ enum LogFormat {
 
     private static Optional<Line> json(String line, List<String> times, String duration, double perSecond)
             throws JsonProcessingException {
-        if (!line.startsWith("{")) {
+        int begin = line.indexOf('{');
+        if (begin < 0 || line.lastIndexOf('"', begin) >= 0) {
             return Optional.empty();
         }
-        JsonNode fields = JSON.readTree(line);
+        JsonNode fields = Json.MAPPER.readTree(line.substring(begin));
         return times.stream()
                 .filter(fields::hasNonNull)
                 .findFirst()
-                .map(name -> new Line(
-                        time(fields.path(name).asText()), fields.path(duration).asDouble(Double.NaN) / perSecond));
+                .map(name -> new Line(time(fields.path(name).asText()), seconds(fields.path(duration), perSecond)));
+    }
+
+    /** NaN if it is no duration. Caddy can write one with its unit, as {@code "72.3ms"}. */
+    private static double seconds(JsonNode duration, double perSecond) {
+        return Optional.ofNullable(duration.textValue())
+                .flatMap(WrittenDuration::parse)
+                .map(time -> time.toNanos() / 1e9)
+                .orElseGet(() -> duration.asDouble(Double.NaN) / perSecond);
     }
 
     private static Optional<Matcher> match(Pattern pattern, String line) {

@@ -79,7 +79,9 @@ final class TimeStyle {
     }
 
     private long number(String text) {
-        BigDecimal time = numbers.parse(text).multiply(unit);
+        CellValue cell = CellValue.of(text);
+        BigDecimal time =
+                numbers.parse(cell.number()).multiply(cell.seconds() > 0 ? BigDecimal.valueOf(cell.timeUnit(0)) : unit);
         double seconds = time.doubleValue();
         boolean isShortened = time.scale() < 0 && time.precision() < EPOCH_DIGITS;
         for (; seconds >= FARTHEST && seconds < Double.POSITIVE_INFINITY; seconds /= 1e3) {

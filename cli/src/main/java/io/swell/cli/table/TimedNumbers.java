@@ -115,7 +115,8 @@ final class TimedNumbers {
         }
     }
 
-    private void set(int index, double nanos, double number) {
+    /** Replaces an entry; the caller keeps the order. */
+    void set(int index, double nanos, double number) {
         times.set(index, nanos);
         numbers.set(index, number);
     }

@@ -2,6 +2,7 @@ package io.swell.cli.table;
 
 import io.swell.cli.table.TraceColumns.Column;
 import io.swell.cli.table.TraceColumns.Meaning;
+import io.swell.shared.input.WrittenDuration;
 import io.swell.simulator.trace.ServiceLaw;
 import java.math.BigDecimal;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,7 @@ final class TraceCells {
         this.columns = columns;
         this.warnings = warnings;
         List<String> examples = columns.all().stream()
-                .flatMap(column -> table.examples(column.index()).stream())
+                .flatMap(column -> numbersIn(column).stream())
                 .toList();
         this.numbers = NumberStyle.of(examples).orElseGet(this::usualStyle);
     }
@@ -70,23 +72,38 @@ final class TraceCells {
         Optional<Column> service = columns.find(Meaning.SERVICE);
         if (service.isPresent()) {
             double unit = service.get().seconds() > 0 ? service.get().seconds() : usualUnit(service.get());
-            return number(service.get(), unit, ServiceLaw.LONGEST_SERVICE, " s");
+            return bounded(service.get(), cell -> seconds(cell, unit), ServiceLaw.LONGEST_SERVICE, " s");
         }
         if (columns.find(Meaning.END).isPresent()) {
             return difference(
                     columns.find(Meaning.START).orElseThrow(),
                     columns.find(Meaning.END).orElseThrow());
         }
-        DoubleSupplier context = number(columns.find(Meaning.CONTEXT).orElseThrow(), 1, MOST_TOKENS, "");
-        DoubleSupplier generated = number(columns.find(Meaning.GENERATED).orElseThrow(), 1, MOST_TOKENS, "");
+        DoubleSupplier context = tokens(Meaning.CONTEXT);
+        DoubleSupplier generated = tokens(Meaning.GENERATED);
         return () -> SECONDS_PER_CONTEXT_TOKEN * context.getAsDouble()
                 + SECONDS_PER_GENERATED_TOKEN * generated.getAsDouble();
     }
 
+    private DoubleSupplier tokens(Meaning meaning) {
+        return bounded(columns.find(meaning).orElseThrow(), this::number, MOST_TOKENS, "");
+    }
+
+    /** The column with numbers of requests. It has rates if its name or its cells say so. */
+    Column counts() {
+        Column column = columns.counts().orElseThrow();
+        boolean hasRates =
+                table.examples(column.index()).stream().map(CellValue::of).anyMatch(CellValue::isRate);
+        return hasRates ? column.asRate() : column;
+    }
+
     /** A number of requests, or a rate. Spreadsheets and monitoring leave a cell empty, or write NaN, for no requests. */
     DoubleSupplier requests(Column column) {
-        DoubleSupplier number =
-                number(column, 1, column.meaning() == Meaning.TOTAL ? LARGEST_TOTAL : MOST_REQUESTS, "");
+        DoubleSupplier number = bounded(
+                column,
+                cell -> requests(cell, column),
+                column.meaning() == Meaning.TOTAL ? LARGEST_TOTAL : MOST_REQUESTS,
+                "");
         return () -> {
             if (!NOTHING.contains(table.cell(column.index()).toLowerCase(Locale.ROOT))) {
                 return number.getAsDouble();
@@ -128,9 +145,41 @@ final class TraceCells {
         };
     }
 
-    private DoubleSupplier number(Column column, double unit, double most, String name) {
+    /** A rate is converted to the unit of its column. */
+    private double requests(String cell, Column column) {
+        CellValue value = CellValue.of(cell);
+        return value.isRate() && column.meaning() == Meaning.RATE
+                ? number(value.number()) * (column.seconds() > 0 ? column.seconds() : 1) / value.seconds()
+                : number(cell);
+    }
+
+    /** @param unit in seconds, for a cell without one; 0 if it needs one */
+    private double seconds(String cell, double unit) {
+        CellValue value = CellValue.of(cell);
+        if (value.seconds() > 0 && !numbers.isNumber(value.number())) { // several units, as in 1m30s
+            return WrittenDuration.parse(cell).map(time -> time.toNanos() / 1e9).orElseGet(() -> number(cell));
+        }
+        double number = number(value.number());
+        if (number != 0 && value.timeUnit(unit) == 0) {
+            throw new IllegalArgumentException("must have a unit, as other cells of its column have");
+        }
+        return number * value.timeUnit(unit);
+    }
+
+    private double number(String text) {
+        return numbers.parse(text).doubleValue();
+    }
+
+    /** The examples of a column without their units. */
+    private List<String> numbersIn(Column column) {
+        return table.examples(column.index()).stream()
+                .map(cell -> CellValue.of(cell).number())
+                .toList();
+    }
+
+    private DoubleSupplier bounded(Column column, Function<String, Double> parser, double most, String name) {
         return () -> {
-            double number = table.read(column.index(), numbers::parse).doubleValue() * unit;
+            double number = table.read(column.index(), parser);
             if (!(number >= 0 && number <= most)) {
                 throw table.refuse(column.index(), "must be from 0 to " + (long) most + name);
             }
@@ -144,7 +193,7 @@ final class TraceCells {
      */
     private NumberStyle usualStyle() {
         for (Column column : columns.all()) {
-            List<String> examples = table.examples(column.index());
+            List<String> examples = numbersIn(column);
             Optional<String> open =
                     examples.stream().filter(NumberStyle::isOpen).findFirst();
             if (open.isPresent() && (open.get().indexOf(',') >= 0 || table.separator() != ',')) {
@@ -165,9 +214,13 @@ final class TraceCells {
         return number.stripTrailingZeros().toPlainString();
     }
 
-    /** JMeter and most tools write whole milliseconds; others write seconds with decimals. */
+    /** JMeter and most tools write whole milliseconds; others write seconds with decimals. 0 if the cells have units. */
     private double usualUnit(Column column) {
-        boolean isWhole = table.examples(column.index()).stream()
+        List<String> examples = table.examples(column.index());
+        if (examples.stream().anyMatch(cell -> CellValue.of(cell).seconds() > 0)) {
+            return 0;
+        }
+        boolean isWhole = examples.stream()
                 .filter(numbers::isNumber)
                 .map(numbers::parse)
                 .allMatch(number -> number.stripTrailingZeros().scale() <= 0);

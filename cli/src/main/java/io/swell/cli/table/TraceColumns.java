@@ -61,6 +61,11 @@ final class TraceColumns {
             return new Column(index, name, other, unit, LOGGED_RANK + rank);
         }
 
+        /** For a column whose cells say that they are rates. */
+        Column asRate() {
+            return new Column(index, name, Meaning.RATE, unit, rank);
+        }
+
         /** Unit in seconds, or 0 where the name does not say it. */
         double seconds() {
             return secondsOf(unit);
@@ -123,14 +128,15 @@ final class TraceColumns {
                 .map(meaning -> new Column(index, name, meaning, unit, meaning.rank(joined)));
     }
 
-    private static double secondsOf(String unit) {
+    /** A unit of time in seconds; 0 if it is none. */
+    static double secondsOf(String unit) {
         return switch (unit) {
             case "ns", "nanos", "nanoseconds" -> 1e-9;
-            case "us", "µs", "micros", "microseconds" -> 1e-6;
+            case "us", "µs", "μs", "micros", "microseconds" -> 1e-6;
             case "ms", "millis", "milliseconds" -> 1e-3;
             case "s", "sec", "secs", "second", "seconds" -> 1;
-            case "m", "min", "minute", "minutes" -> 60;
-            case "h", "hour", "hours" -> 3_600;
+            case "m", "min", "mins", "minute", "minutes" -> 60;
+            case "h", "hr", "hour", "hours" -> 3_600;
             case "day", "days" -> 86_400;
             default -> 0;
         };

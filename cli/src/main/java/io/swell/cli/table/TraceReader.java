@@ -125,6 +125,7 @@ final class TraceReader {
         TimedNumbers requests = new TimedNumbers(limit.most());
         log.readInto(requests, warnings);
         limit.check(source, requests.count());
+        double firstWritten = LoggedTime.firstWritten(requests);
         double tick = Math.min(SECOND, requests.sorted().tick());
         if (tick > 0) {
             requests.spread(tick, random);
@@ -132,6 +133,9 @@ final class TraceReader {
         if (format.logsTheEnd()) {
             requests.moveToArrivals();
         }
+        LoggedTime.cutBefore(
+                format == LogFormat.COMMON ? firstWritten : LoggedTime.firstEnd(requests), requests, warnings);
+        LoggedTime.warnOfPause(requests, warnings);
         if (draws) {
             requests.replaceNumbers(this::drawService);
         }
@@ -153,6 +157,9 @@ final class TraceReader {
         if (tick > 0) {
             requests.spread(tick, random);
         }
+        if (columns.time().meaning() == Meaning.END) {
+            LoggedTime.cutBefore(LoggedTime.firstEnd(requests), requests, warnings);
+        }
         double start = requests.nanos(0);
         return new LoadedTrace(
                 requests.toTrace(start).startingAt(requests.epochMillis(start)),
@@ -162,7 +169,7 @@ final class TraceReader {
 
     /** A row has the number of requests until the next row, or their rate. */
     private LoadedTrace counted(Table table, TraceColumns columns, TraceCells cells) {
-        Column column = columns.counts().orElseThrow();
+        Column column = cells.counts();
         TimedNumbers rows = rows(table, columns, cells.time(), cells.requests(column));
         if (rows.hasRepeatedTimes()) {
             if (column.meaning() == Meaning.TOTAL) {

@@ -615,6 +615,46 @@ class TraceReaderTest {
         assertThat(warnings).anyMatch(warning -> warning.matches("skipped 3 of 5 lines .* the first is line 1"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "arrival,duration\n0 s,0.072 s\n1500 ms,250ms\n1 min,1.5 MIN\n2 min,0",
+                "arrival_s;duration_ms\n0;0,072\u00a0s\n1,5;250\n60;1m30s\n120;0 µs",
+                "arrival_s,latency\n0,\"72,000 μs\"\n1.5,0.25 seconds\n60,1m 30s\n120,0ns"
+            })
+    void readsTheUnitOfEachCell(String table) throws IOException {
+        Trace trace = read(table);
+
+        assertThat(arrivals(trace)).containsExactly(0, 1.5, 60, 120);
+        assertThat(services(trace)).containsExactly(new double[] {0.072, 0.25, 90, 0}, within(1e-12));
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void cellsCanSayThatTheyAreRates() throws IOException {
+        assertThat(load("second,requests\n0,2 req/s\n10,30/min\n20,1 rps\n", LAW, Map.of())
+                        .trace()
+                        .size())
+                .isEqualTo(35);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"7|must have a unit", "7 kB|must be a number", "7 req/s|must be a time"})
+    void doesNotGuessTheUnitOfACell(String cell, String rule) {
+        assertThatThrownBy(() -> read("arrival_s,duration\n0,72 ms\n1," + cell))
+                .hasMessageContaining(":3: duration " + rule);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0,#", "#,1", "0,# ms", "0,\"1,#\"", "0,1e99999999", "1e99999999,1"})
+    void refusesNumbersOfAMillionDigits(String row) {
+        String table = "arrival_s,service_s\n" + (row.replace("#", "7".repeat(1_000_000)) + "\n").repeat(3);
+
+        assertThatThrownBy(() -> read(table)).isInstanceOf(BadInput.class).hasMessageContaining(":2: ");
+    }
+
     @Test
     void aLawReplacesTheDurationsOfALog() throws IOException {
         LoadedTrace loaded = load("{\"ts\":1749111332,\"duration\":2}", "lognormal:mean=1s,cv=0", Map.of());
