@@ -49,6 +49,7 @@
     <fastcsv.version>4.3.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <postgresql.version>42.7.8</postgresql.version>
+    <hikari.version>6.3.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.1.1</kafka.version>
     <jspecify.version>1.0.1</jspecify.version>

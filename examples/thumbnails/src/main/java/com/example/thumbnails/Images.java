@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import javax.imageio.ImageIO;
 import javax.sql.DataSource;
@@ -33,7 +32,11 @@ record Images(DataSource database) {
               error     text,
               original  bytea NOT NULL,
               thumbnail bytea);
-            CREATE INDEX IF NOT EXISTS images_waiting ON images (id) WHERE done_at IS NULL
+            CREATE INDEX IF NOT EXISTS images_due ON images (run_at, id) WHERE done_at IS NULL;
+            CREATE OR REPLACE FUNCTION swell_wake() RETURNS trigger LANGUAGE plpgsql
+              AS $$ BEGIN PERFORM pg_notify('swell', TG_TABLE_NAME); RETURN NULL; END $$;
+            DROP TRIGGER IF EXISTS swell_wake ON images;
+            CREATE TRIGGER swell_wake AFTER INSERT ON images EXECUTE FUNCTION swell_wake()
             """;
 
     void createTable() throws SQLException {
@@ -50,7 +53,7 @@ record Images(DataSource database) {
 
     /** Does no harm if it runs twice. */
     void makeThumbnail(PostgresQueue.Job job) throws IOException, SQLException {
-        BufferedImage image = ImageIO.read(new ByteArrayInputStream(original(job.id())));
+        BufferedImage image = ImageIO.read(new ByteArrayInputStream(job.get("original", byte[].class)));
         if (image == null) {
             throw new IOException("row " + job.id() + " has no image");
         }
@@ -68,16 +71,6 @@ record Images(DataSource database) {
         canvas.drawImage(image.getScaledInstance(width, height, Image.SCALE_AREA_AVERAGING), 0, 0, null);
         canvas.dispose();
         return small;
-    }
-
-    private byte[] original(long id) throws SQLException {
-        try (Connection connection = database.getConnection();
-                PreparedStatement query = connection.prepareStatement("SELECT original FROM images WHERE id = ?")) {
-            query.setLong(1, id);
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getBytes(1) : new byte[0];
-            }
-        }
     }
 
     private void update(String sql, Object... parameters) throws SQLException {

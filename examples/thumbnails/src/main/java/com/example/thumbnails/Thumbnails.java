@@ -32,7 +32,7 @@ public final class Thumbnails {
         Swell.node(ActorSystem.create(Behaviors.empty(), "thumbnails"))
                 .worker(
                         "thumbnails",
-                        replica -> QueueWorker.of(new PostgresQueue(pool, "images"), images::makeThumbnail))
+                        replica -> QueueWorker.of(new PostgresQueue(pool, "images").withColumns("original"), images::makeThumbnail))
                 .start();
     }
 }

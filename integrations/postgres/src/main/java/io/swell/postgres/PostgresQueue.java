@@ -1,23 +1,39 @@
 package io.swell.postgres;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.worker.Backlog;
+import io.swell.worker.Backoff;
 import io.swell.worker.JobQueue;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import io.swell.worker.QueueListener;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PGobject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Jobs in a table of PostgreSQL. It has these columns beside the program's own:
  *
  * <pre>
- * id       bigserial PRIMARY KEY,
+ * id       bigserial PRIMARY KEY,  -- or uuid, or text
  * run_at   timestamptz NOT NULL DEFAULT now(),
  * attempts int NOT NULL DEFAULT 0,
  * done_at  timestamptz,
@@ -25,36 +41,105 @@ import javax.sql.DataSource;
  * </pre>
  *
  * A job is taken with {@code FOR UPDATE SKIP LOCKED} and leased by moving {@code run_at} into the future, so it holds neither a
- * transaction nor a connection while it runs. Only the database's clock is used.
+ * transaction nor a connection while it runs. Only the database's clock is used. A dead job has an {@code error} and the {@code
+ * run_at} {@code 'infinity'}.
  */
 public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     /**
-     * A row that was taken.
+     * A row that was taken. Jobs are equal if their keys and attempts are.
      *
-     * @param attempt from 1; a consumer that has lost its lease cannot change the lease of a later attempt
+     * @param key the row's {@code id} as text
+     * @param attempt from 1; a consumer that has lost its lease cannot change the row of a later attempt
+     * @param columns those named in {@link #withColumns}
      */
-    public record Job(long id, int attempt) {}
+    public record Job(String key, int attempt, Map<String, @Nullable Object> columns) {
 
-    private static final Pattern TABLE = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
-    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(5);
-    private static final int TIMEOUT_SECONDS = 8;
-    private static final int LONGEST_ERROR = 1_000;
-    /** Limits the time of a count. */
-    private static final int MOST_COUNTED = 1_000_000;
+        /** A job without columns. */
+        public Job(long id, int attempt) {
+            this(Long.toString(id), attempt, Map.of());
+        }
 
-    private static final String WAITING = " WHERE done_at IS NULL AND run_at <= now() AND attempts < ?";
-    private static final String LEASED = " WHERE id = ? AND attempts = ? AND done_at IS NULL";
-    private static final String POSTPONE = " SET run_at = now() + ? * interval '1 millisecond'";
+        /** The row's {@code id}, if it is a number. */
+        public long id() {
+            try {
+                return Long.parseLong(key);
+            } catch (NumberFormatException e) {
+                throw new IllegalStateException("the id is no number, so use key(); was: " + key);
+            }
+        }
 
-    private interface Execution<T> {
-        T of(PreparedStatement statement) throws SQLException;
+        /**
+         * A column as it was when the job was taken. Values have the driver's classes, except that times are those of {@code
+         * java.time}, arrays are Java's, and {@code json} and other types without a class are strings.
+         */
+        public <T> @Nullable T get(String column, Class<T> type) {
+            if (!columns.containsKey(column)) {
+                throw new IllegalArgumentException(
+                        "column must be one of those given to withColumns, " + columns.keySet() + ", was: " + column);
+            }
+            return type.cast(columns.get(column));
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Job job && key.equals(job.key) && attempt == job.attempt;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * key.hashCode() + attempt;
+        }
+
+        /** Without the columns, which may be large or private. */
+        @Override
+        public String toString() {
+            return "Job[id=" + key + ", attempt=" + attempt + "]";
+        }
     }
 
+    private record Settings(long leaseMillis, int maxAttempts, Backoff backoff, List<String> columns) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresQueue.class);
+    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(5);
+    private static final int LONGEST_ERROR = 1_000;
+    private static final int MOST_ACKNOWLEDGED = 1_000;
+
+    /** The table is looked at again so often, so that a new index needs no restart. */
+    private static final long CHECK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Each replica finds the same faults in a table. */
+    private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
+
+    /** An error is cleared for the last attempt, so that it is not mistaken for the reason of a crash. */
+    private static final String TAKE =
+            """
+            UPDATE %1$s SET run_at = %2$s, attempts = attempts + 1, error = CASE WHEN attempts + 1 < %3$s THEN error END
+            WHERE id = ANY (ARRAY(
+              SELECT id FROM %1$s WHERE %4$s AND attempts < %3$s ORDER BY %5$s LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING id::text, attempts, run_at::text%6$s""";
+
+    private static final int FIRST_OWN_COLUMN = 4;
+
+    /** Does not say {@code done_at IS NULL}: with old statistics the planner would read the whole index of waiting rows. */
+    private static final String LEASED = " WHERE id = ?::%s AND attempts = ? AND num_nulls(done_at) = 1";
+
     private final DataSource database;
-    private final String table;
-    private final long leaseMillis;
-    private final int maxAttempts;
+    private final String name;
+    private final Settings settings;
+    private final TableBacklog backlog;
+    private final ReservedConnection.User user = this::inserted;
+
+    private volatile @Nullable QueueListener<Job> listener;
+    private volatile @Nullable JobTable table;
+    private volatile long checkedNanos;
+
+    /** From the first take on; an instance that only reads the backlog keeps no connection. */
+    private @Nullable Consumer consumer;
+
+    private boolean isClosed;
+
+    private record Consumer(ReservedConnection reserved, Leases leases) {}
 
     /** A queue with a lease of 30 s and five attempts. */
     public PostgresQueue(DataSource database, String table) {
@@ -64,102 +149,256 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     /**
      * Opens no connection yet.
      *
-     * @param database should be a pool; it is not closed
-     * @param lease after which a job that failed, or whose node died, is offered again; at least 5 s
-     * @param maxAttempts after which a job stays in the table and is not offered any more
+     * @param database should be a pool; it is not closed. The replicas of a process keep one of its connections between them
+     * @param table as in SQL, such as {@code jobs}, {@code app.jobs} or {@code "Job"}
+     * @param lease after which a job whose node died is offered again; at least 5 s
+     * @param maxAttempts after which a job is dead: it stays in the table and is not offered any more
      */
     public PostgresQueue(DataSource database, String table, Duration lease, int maxAttempts) {
-        if (!TABLE.matcher(table).matches()) {
-            throw new IllegalArgumentException(
-                    "table must be a name without quotes, such as jobs or app.jobs, was: " + table);
-        }
+        this(database, JobTable.quoted(table), new Settings(lease.toMillis(), maxAttempts, Backoff.DEFAULT, List.of()));
         if (lease.compareTo(SHORTEST_LEASE) < 0) {
             throw new IllegalArgumentException("lease must be at least 5 s, was: " + lease);
         }
         if (maxAttempts < 1) {
             throw new IllegalArgumentException("maxAttempts must be at least 1, was: " + maxAttempts);
         }
+    }
+
+    private PostgresQueue(DataSource database, String name, Settings settings) {
         this.database = database;
-        this.table = table;
-        this.leaseMillis = lease.toMillis();
-        this.maxAttempts = maxAttempts;
+        this.name = name;
+        this.settings = settings;
+        this.backlog = new TableBacklog(settings.leaseMillis(), settings.maxAttempts());
+    }
+
+    /** A new queue whose jobs come with these columns of their rows; see {@link Job#get}. Names are given without quotes. */
+    public PostgresQueue withColumns(String... columns) {
+        return new PostgresQueue(
+                database,
+                name,
+                new Settings(settings.leaseMillis(), settings.maxAttempts(), settings.backoff(), List.of(columns)));
+    }
+
+    /** A new queue with other pauses before retries. A job that changes its row's {@code run_at} and fails runs again then. */
+    public PostgresQueue withBackoff(Backoff backoff) {
+        return new PostgresQueue(
+                database,
+                name,
+                new Settings(settings.leaseMillis(), settings.maxAttempts(), backoff, settings.columns()));
+    }
+
+    /** Leaves the check of the table to each take, so that the replica recovers when a migration has run. */
+    @Override
+    public void start(QueueListener<Job> listener) {
+        this.listener = listener;
+    }
+
+    private void inserted(String table) {
+        QueueListener<Job> replica = listener;
+        if (replica != null && name.endsWith(quote(table))) {
+            replica.jobsAvailable();
+        }
+    }
+
+    @Override
+    public String nameOf(Job job) {
+        return name.replace("\"", "") + "/" + job.key();
     }
 
     @Override
     public Backlog backlog() throws SQLException {
-        return execute(
-                "SELECT count(*) FROM (SELECT 1 FROM " + table + WAITING + " LIMIT ?) waiting",
-                PostgresQueue::count,
-                maxAttempts,
-                MOST_COUNTED);
-    }
-
-    private static Backlog count(PreparedStatement statement) throws SQLException {
-        try (ResultSet rows = statement.executeQuery()) {
-            rows.next();
-            return Backlog.of(rows.getLong(1));
+        try (Borrowed connection = Borrowed.from(database)) {
+            return backlog.read(connection, checked(connection));
+        } catch (SQLException e) {
+            checkSoon();
+            throw e;
         }
     }
 
     @Override
     public List<Job> take(int most) throws SQLException {
-        String sql = "UPDATE " + table + POSTPONE + ", attempts = attempts + 1 WHERE id = ANY (ARRAY(SELECT id FROM "
-                + table + WAITING + " ORDER BY id LIMIT ? FOR UPDATE SKIP LOCKED)) RETURNING id, attempts";
-        return execute(sql, PostgresQueue::jobs, leaseMillis, maxAttempts, most);
+        Consumer self = consumer();
+        self.reserved().reserve();
+        try (Borrowed connection = Borrowed.from(database)) {
+            JobTable jobs = checked(connection);
+            String sql = TAKE.formatted(
+                    name,
+                    jobs.after("" + settings.leaseMillis()),
+                    settings.maxAttempts(),
+                    jobs.due(settings.leaseMillis()),
+                    jobs.order(),
+                    settings.columns().stream().map(each -> ", " + quote(each)).collect(joining()));
+            return connection.query(sql, row -> leased(row, self.leases()), most);
+        } catch (SQLException e) {
+            checkSoon();
+            throw e;
+        }
     }
 
-    private static List<Job> jobs(PreparedStatement statement) throws SQLException {
-        List<Job> jobs = new ArrayList<>();
-        try (ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                jobs.add(new Job(rows.getLong(1), rows.getInt(2)));
+    private Job leased(ResultSet row, Leases leases) throws SQLException {
+        Map<String, @Nullable Object> columns = new LinkedHashMap<>();
+        for (int i = 0; i < settings.columns().size(); i++) {
+            columns.put(settings.columns().get(i), value(row, FIRST_OWN_COLUMN + i));
+        }
+        Job job = new Job(row.getString(1), row.getInt(2), Collections.unmodifiableMap(columns));
+        leases.begin(job, row.getString(3));
+        return job;
+    }
+
+    /** A value that needs no connection. The take is committed by now, so one that the driver cannot convert stays text. */
+    private static @Nullable Object value(ResultSet row, int column) throws SQLException {
+        try {
+            Object value =
+                    switch (row.getMetaData().getColumnTypeName(column)) {
+                        case "timestamptz" -> row.getObject(column, OffsetDateTime.class);
+                        case "timestamp" -> row.getObject(column, LocalDateTime.class);
+                        case "date" -> row.getObject(column, LocalDate.class);
+                        case "xml" -> row.getString(column);
+                        default -> row.getObject(column);
+                    };
+            if (value instanceof Array array) {
+                return array.getArray();
+            }
+            return value instanceof PGobject ? row.getString(column) : value;
+        } catch (SQLException e) {
+            return row.getString(column);
+        }
+    }
+
+    @Override
+    public void renew(List<Job> running) throws SQLException {
+        renewLeases(running);
+    }
+
+    @Override
+    public List<Job> renewLeases(List<Job> running) throws SQLException {
+        return consumer().leases().renew(known(), running);
+    }
+
+    @Override
+    public void done(Job job) throws SQLException {
+        doneAll(List.of(job));
+    }
+
+    @Override
+    public int acknowledgementBatchSize() {
+        return MOST_ACKNOWLEDGED;
+    }
+
+    @Override
+    public void doneAll(List<Job> jobs) throws SQLException {
+        String sql = "UPDATE " + name + " job SET done_at = coalesce(done_at, now()), error = NULL FROM "
+                + known().given() + " WHERE job.id = given.id AND job.attempts = given.attempts RETURNING 1";
+        Borrowed.query(database, sql, row -> true, Leases.keys(jobs), Leases.attempts(jobs));
+        Leases leases = consumer().leases();
+        for (Job job : jobs) {
+            leases.end(job);
+        }
+    }
+
+    @Override
+    public void failed(Job job, Throwable cause) throws SQLException {
+        JobTable jobs = known();
+        Leases leases = consumer().leases();
+        String sql =
+                """
+                UPDATE %1$s SET error = ?::%2$s, run_at = CASE
+                  WHEN attempts >= %3$s THEN 'infinity'
+                  WHEN run_at <> coalesce(?::%4$s, least(run_at, %5$s)) THEN run_at
+                  ELSE coalesce(?::%4$s, %6$s) END%7$s RETURNING 1"""
+                        .formatted(
+                                name,
+                                jobs.type("error"),
+                                settings.maxAttempts(),
+                                jobs.type("run_at"),
+                                jobs.after("" + settings.leaseMillis()),
+                                jobs.after("?"),
+                                LEASED.formatted(jobs.type("id")));
+        String error = ShortText.of(cause.toString().replace('\0', ' '), LONGEST_ERROR);
+        long pause = settings.backoff().after(job.attempt()).toMillis();
+        Leases.Lease lease = leases.stopRenewing(job);
+        String until = lease == null ? null : lease.until();
+        String wanted = lease == null ? null : lease.wanted();
+        try {
+            Borrowed.query(database, sql, row -> true, error, until, wanted, pause, job.key(), job.attempt());
+        } finally {
+            leases.end(job);
+        }
+    }
+
+    /** Uses the reserved connection, since interrupted jobs may still hold all others. */
+    @Override
+    public void release(Job job) throws SQLException {
+        Consumer self = consumer();
+        String sql = "UPDATE " + name + " SET attempts = attempts - 1, run_at = CASE WHEN run_at > "
+                + known().after("" + settings.leaseMillis()) + " THEN run_at ELSE now() END"
+                + LEASED.formatted(known().type("id")) + " RETURNING 1";
+        self.leases().stopRenewing(job);
+        try {
+            self.reserved().use(connection -> connection.query(sql, row -> true, job.key(), job.attempt()));
+        } finally {
+            self.leases().end(job);
+        }
+    }
+
+    @Override
+    public void close() {
+        Consumer self;
+        synchronized (this) {
+            isClosed = true;
+            self = consumer;
+        }
+        if (self != null) {
+            try {
+                self.leases().endAll();
+            } catch (SQLException e) {
+                LOG.debug("Advisory locks end with their connection. cause={}", Failures.rootCause(e));
+            }
+            self.reserved().leave(user);
+        }
+    }
+
+    private synchronized Consumer consumer() {
+        if (consumer == null) {
+            ReservedConnection reserved = ReservedConnection.join(database, user);
+            consumer = new Consumer(reserved, new Leases(reserved, settings.leaseMillis()));
+            if (isClosed) {
+                reserved.leave(user);
+            }
+        }
+        return consumer;
+    }
+
+    /** The table as it was at the last take. */
+    private JobTable known() throws SQLException {
+        if (table == null) {
+            try (Borrowed connection = Borrowed.from(database)) {
+                return checked(connection);
+            }
+        }
+        return requireNonNull(table);
+    }
+
+    private JobTable checked(Borrowed connection) throws SQLException {
+        JobTable jobs = table;
+        if (jobs == null || System.nanoTime() - checkedNanos >= CHECK_NANOS) {
+            jobs = JobTable.read(connection, name, settings.columns());
+            checkedNanos = System.nanoTime();
+            table = jobs;
+            jobs.warnings().stream().filter(LOGGED::add).forEach(LOG::warn);
+            if (!jobs.hasTrigger() && LOGGED.add(name)) {
+                LOG.info("Without the trigger swell_wake, idle replicas look for jobs once a second. table={}", name);
             }
         }
         return jobs;
     }
 
-    /** Skips rows that their jobs have locked, which no other consumer can take either. */
-    @Override
-    public void renew(List<Job> running) throws SQLException {
-        update(
-                POSTPONE + " WHERE id IN (SELECT id FROM " + table
-                        + " WHERE (id, attempts) IN (SELECT * FROM unnest(?, ?)) FOR NO KEY UPDATE SKIP LOCKED)",
-                leaseMillis,
-                running.stream().mapToLong(Job::id).toArray(),
-                running.stream().mapToInt(Job::attempt).toArray());
+    /** A statement has failed, perhaps because the table has changed. */
+    private void checkSoon() {
+        checkedNanos = System.nanoTime() - CHECK_NANOS;
     }
 
-    @Override
-    public void done(Job job) throws SQLException {
-        update(" SET done_at = now(), error = NULL WHERE id = ? AND done_at IS NULL", job.id());
-    }
-
-    @Override
-    public void failed(Job job, Throwable cause) throws SQLException {
-        String error = ShortText.of(cause.toString().replace('\0', ' '), LONGEST_ERROR);
-        update(POSTPONE + ", error = ?" + LEASED, leaseMillis, error, job.id(), job.attempt());
-    }
-
-    @Override
-    public void release(Job job) throws SQLException {
-        update(" SET run_at = now(), attempts = attempts - 1" + LEASED, job.id(), job.attempt());
-    }
-
-    private void update(String change, Object... parameters) throws SQLException {
-        execute("UPDATE " + table + change, PreparedStatement::executeUpdate, parameters);
-    }
-
-    private <T> T execute(String sql, Execution<T> execution, Object... parameters) throws SQLException {
-        try (Connection connection = database.getConnection();
-                PreparedStatement statement = connection.prepareStatement(sql)) {
-            connection.setAutoCommit(true);
-            // The second timeout cancels the statement, which needs a server that answers.
-            connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_SECONDS * 1_000);
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            return execution.of(statement);
-        }
+    private static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

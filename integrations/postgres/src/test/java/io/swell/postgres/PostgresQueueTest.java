@@ -1,65 +1,52 @@
 package io.swell.postgres;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.swell.postgres.PostgresQueue.Job;
+import io.swell.worker.Backoff;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
-@EnabledIf(value = "isInstalled", disabledReason = "PostgreSQL is not installed, so PostgresQueue is not tested")
-class PostgresQueueTest {
+class PostgresQueueTest extends WithPostgres {
 
-    private static PostgresServer server;
+    private final IOException failure = new IOException("it's no image");
 
+    private HikariDataSource pool;
     private PostgresQueue queue;
-
-    static boolean isInstalled() {
-        return PostgresServer.installed().isPresent();
-    }
-
-    @BeforeAll
-    static void start() throws Exception {
-        server = new PostgresServer(PostgresServer.installed().orElseThrow());
-        server.start();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        server.remove();
-    }
+    private PostgresQueue other;
 
     @BeforeEach
     void addThreeJobs() throws SQLException {
-        queue = new PostgresQueue(server.database(), "jobs", Duration.ofHours(1), 2);
-        update(
-                """
-                DROP TABLE IF EXISTS jobs;
-                CREATE TABLE jobs (id bigserial PRIMARY KEY, run_at timestamptz NOT NULL DEFAULT now(),
-                  attempts int NOT NULL DEFAULT 0, done_at timestamptz, error text);
-                INSERT INTO jobs SELECT generate_series(1, 3), now() - interval '1 hour'
-                """);
+        pool = closing(new HikariDataSource());
+        pool.setJdbcUrl(server.url());
+        pool.setMinimumIdle(0);
+        queue = queue(pool);
+        other = queue(pool);
+        add(3);
     }
 
     @Test
     void skipsJobsThatAreLockedOrLeased() throws SQLException {
-        try (Connection other = server.database().getConnection();
-                Statement statement = other.createStatement()) {
-            other.setAutoCommit(false);
-            statement.execute("SELECT * FROM jobs WHERE id = 1 FOR UPDATE");
+        Connection locker = connect();
+        sql(locker, "BEGIN; SELECT * FROM jobs WHERE id = 1 FOR UPDATE");
 
-            assertThat(queue.take(1)).containsExactly(new Job(2, 1));
-            assertThat(queue.take(5)).containsExactly(new Job(3, 1));
-        }
+        assertThat(queue.take(1)).containsExactly(new Job(2, 1));
+        assertThat(queue.take(5)).containsExactly(new Job(3, 1));
+        sql(locker, "COMMIT");
         assertThat(queue.backlog().waiting()).isEqualTo(1);
     }
 
@@ -68,59 +55,164 @@ class PostgresQueueTest {
         queue.take(3);
         queue.done(new Job(1, 1));
         endLeases();
-        queue.renew(List.of(new Job(2, 1)));
 
+        assertThat(queue.renewLeases(List.of(new Job(2, 1)))).isEmpty();
         assertThat(queue.backlog().waiting()).isEqualTo(1);
         assertThat(queue.take(3)).containsExactly(new Job(3, 2));
     }
 
     @Test
-    void onlyTheLatestAttemptCanReleaseAJob() throws SQLException {
-        queue.take(3);
+    void aFormerOwnerChangesNothingAndLearnsOfItsLoss() throws SQLException {
+        add(2);
+        queue.take(5);
         endLeases();
-        queue.take(3);
-        queue.release(new Job(1, 1));
-        queue.release(new Job(2, 2));
+        other.take(4);
+        List<String> before = sql("SELECT jobs::text FROM jobs WHERE id < 5 ORDER BY id");
 
-        assertThat(queue.take(3)).containsExactly(new Job(2, 2));
+        queue.done(new Job(1, 1));
+        queue.failed(new Job(2, 1), failure);
+        queue.release(new Job(3, 1));
+
+        assertThat(queue.renewLeases(List.of(new Job(4, 1), new Job(5, 1)))).containsExactly(new Job(4, 1));
+        assertThat(sql("SELECT jobs::text FROM jobs WHERE id < 5 ORDER BY id")).isEqualTo(before);
     }
 
     @Test
-    void keepsTheErrorOfAJobThatFailedTooOften() throws SQLException {
-        for (int attempt = 0; attempt < 2; attempt++) {
-            queue.failed(queue.take(1).get(0), new IOException("it's no image"));
-            endLeases();
+    void aJobThatFinishesOrDeletesItsOwnRowKeepsItsLease() throws SQLException {
+        List<Job> jobs = queue.take(3);
+        sql("UPDATE jobs SET done_at = now() WHERE id = 1; DELETE FROM jobs WHERE id = 2");
+
+        assertThat(queue.renewLeases(jobs)).isEmpty();
+    }
+
+    @Test
+    void aReleasedJobLosesNoAttemptAndIsNotRenewed() throws SQLException {
+        List<Job> jobs = queue.take(3);
+        queue.release(new Job(2, 1));
+        queue.renewLeases(jobs);
+
+        assertThat(other.take(3)).containsExactly(new Job(2, 1));
+    }
+
+    @Test
+    void aJobThatLocksItsRowBeyondItsLeaseKeepsIt() throws SQLException {
+        List<Job> jobs = queue.take(3);
+        Connection job = connect();
+        sql(job, "BEGIN; UPDATE jobs SET run_at = now() - interval '1 minute' WHERE id = 2");
+        assertThat(queue.renewLeases(jobs)).isEmpty();
+        sql(job, "COMMIT");
+
+        assertThat(other.take(3)).isEmpty();
+        assertThat(other.backlog().waiting()).isZero();
+
+        queue.done(new Job(2, 1));
+        assertThat(sql("SELECT objid FROM pg_locks WHERE locktype = 'advisory'"))
+                .isEmpty();
+    }
+
+    @Test
+    void theLockOfASilentConsumerEndsLikeALease() throws SQLException {
+        List<Job> jobs = queue.take(1);
+        Connection job = connect();
+        sql(job, "BEGIN; UPDATE jobs SET run_at = now() - interval '1 day' WHERE id = 1");
+        queue.renewLeases(jobs);
+        sql(job, "COMMIT");
+        PostgresQueue impatient = closing(new PostgresQueue(pool, "jobs", Duration.ofSeconds(5), 2));
+
+        await().atMost(1, MINUTES).until(() -> impatient.backlog().waiting() == 3);
+    }
+
+    @Test
+    void retriesAfterPausesThatDouble() throws SQLException {
+        sql("DELETE FROM jobs WHERE id = 3; UPDATE jobs SET attempts = 2 WHERE id = 2");
+        queue = closing(
+                new PostgresQueue(pool, "jobs").withBackoff(new Backoff(Duration.ofDays(4), Duration.ofDays(99))));
+        List<Job> jobs = queue.take(2);
+        queue.renewLeases(jobs);
+        for (Job job : jobs) {
+            queue.failed(job, failure);
         }
 
-        assertThat(queue.backlog().waiting()).isEqualTo(2);
-        assertThat(update("DELETE FROM jobs WHERE error LIKE '%it''s no image'"))
-                .isEqualTo(1);
+        List<String> days = sql("SELECT extract(epoch FROM run_at - now()) / 86400 FROM jobs ORDER BY id");
+        assertThat(Double.parseDouble(days.get(0))).isBetween(2.9, 4.0);
+        assertThat(Double.parseDouble(days.get(1))).isBetween(11.9, 16.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10 minutes", "3 days"})
+    void aFailedJobRunsAgainAtTheTimeThatItSet(String delay) throws SQLException {
+        queue.take(2);
+        List<String> wanted = sql("UPDATE jobs SET run_at = now() + '" + delay + "' WHERE id < 3 RETURNING run_at");
+        queue.renewLeases(List.of(new Job(2, 1)));
+        queue.renewLeases(List.of(new Job(2, 1)));
+        queue.failed(new Job(1, 1), failure);
+        queue.failed(new Job(2, 1), failure);
+
+        assertThat(sql("SELECT run_at FROM jobs WHERE id < 3")).isEqualTo(wanted);
     }
 
     @Test
-    void failsWhileTheServerIsAwayAndThenGoesOn() throws Exception {
+    void jobsAreDeadWithAReasonAfterFailuresAndAfterCrashesAndCanRunAgain() throws Exception {
+        for (Job job : queue.take(3)) {
+            queue.failed(job, failure);
+        }
+        endLeases();
+        queue.take(3);
+        queue.failed(new Job(1, 2), failure);
+        endLeases();
+        queue.renewLeases(List.of(new Job(3, 2)));
+
+        assertThat(other.backlog())
+                .extracting(backlog -> backlog.waiting(), backlog -> backlog.dead())
+                .containsExactly(0L, 2L);
+        assertThat(sql("SELECT error FROM jobs ORDER BY id"))
+                .containsExactly(
+                        "java.io.IOException: it's no image",
+                        "attempt 2 ended without a result: its node died or lost the lease",
+                        null);
+        assertThat(queue.renewLeases(List.of(new Job(2, 2)))).containsExactly(new Job(2, 2));
+
+        sql(documented("UPDATE"));
+        assertThat(other.take(3)).containsExactlyInAnyOrder(new Job(1, 1), new Job(2, 1));
+    }
+
+    @Test
+    void aJobComesWithTheColumnsThatWereAskedFor() throws SQLException {
+        sql(
+                """
+                ALTER TABLE jobs ADD "Body" jsonb DEFAULT '{"a": 1}', ADD tags text[] DEFAULT '{x,y}', ADD size int,
+                  ADD sent timestamptz DEFAULT '2020-01-02 03:04Z'""");
+        Job job = closing(queue.withColumns("Body", "tags", "size", "sent"))
+                .take(1)
+                .get(0);
+
+        assertThat(job.get("Body", String.class)).isEqualTo("{\"a\": 1}");
+        assertThat(job.get("tags", String[].class)).containsExactly("x", "y");
+        assertThat(job.get("size", Integer.class)).isNull();
+        assertThat(job.get("sent", OffsetDateTime.class)).isEqualTo("2020-01-02T03:04Z");
+        assertThatThrownBy(() -> job.get("error", String.class)).hasMessageContaining("withColumns");
+    }
+
+    @Test
+    void anInsertWakesTheReplicaAlsoAfterTheServerWasAway() throws Exception {
+        PGSimpleDataSource direct = new PGSimpleDataSource();
+        direct.setUrl(server.url());
+        queue = queue(direct);
+        Semaphore wakeUps = wakeUps(queue);
         queue.take(1);
+        add(1);
+        assertThat(wakeUps.tryAcquire(1, MINUTES)).isTrue();
+
         server.stop();
         assertThatThrownBy(queue::backlog).isInstanceOf(SQLException.class);
         server.start();
+        admin = connect();
 
-        assertThat(queue.take(3)).hasSize(2);
-    }
-
-    @Test
-    void refusesATableThatIsNoName() {
-        assertThatThrownBy(() -> new PostgresQueue(server.database(), "my jobs;"))
-                .hasMessageStartingWith("table must be a name");
-    }
-
-    private static void endLeases() throws SQLException {
-        update("UPDATE jobs SET run_at = run_at - interval '2 hours'");
-    }
-
-    private static int update(String sql) throws SQLException {
-        try (Connection connection = server.database().getConnection();
-                Statement statement = connection.createStatement()) {
-            return statement.executeUpdate(sql);
-        }
+        await().atMost(1, MINUTES).ignoreExceptions().until(() -> queue.take(5).size() == 3);
+        await().atMost(1, MINUTES).until(() -> {
+            queue.take(1);
+            add(1);
+            return wakeUps.tryAcquire();
+        });
     }
 }

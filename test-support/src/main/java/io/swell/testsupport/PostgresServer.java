@@ -1,9 +1,9 @@
-package io.swell.postgres;
+package io.swell.testsupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.testsupport.FreePorts;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,20 +12,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** A server with a new database on a free port of the loopback address. */
-final class PostgresServer {
+public final class PostgresServer {
 
     /** PostgreSQL refuses to run as root. */
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 
+    private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
+
+    private final List<Process> poolers = new ArrayList<>();
     private final Path programs;
     private final Path folder;
     private final int port = FreePorts.one();
 
-    PostgresServer(Path programs) throws Exception {
+    public PostgresServer(Path programs) throws Exception {
         this.programs = programs;
         // Root's own temporary folder may be closed to other users.
         this.folder = Files.createTempDirectory(
@@ -43,7 +44,7 @@ final class PostgresServer {
     }
 
     /** The folder with its programs: where Debian has them, or on the path. */
-    static Optional<Path> installed() {
+    public static Optional<Path> installed() {
         Stream<Path> debian = Stream.ofNullable(new File("/usr/lib/postgresql").listFiles())
                 .flatMap(Stream::of)
                 .map(version -> version.toPath().resolve("bin"));
@@ -54,21 +55,55 @@ final class PostgresServer {
                 .findFirst();
     }
 
-    DataSource database() {
-        PGSimpleDataSource database = new PGSimpleDataSource();
-        database.setUrl("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=swell&sslmode=disable");
-        return database;
+    /** For JDBC. */
+    public String url() {
+        return url(port);
     }
 
-    void start() throws Exception {
+    private static String url(int port) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=swell&sslmode=disable";
+    }
+
+    public static boolean hasPgBouncer() {
+        return Files.isExecutable(PGBOUNCER);
+    }
+
+    /** Starts a PgBouncer in front of the server, until that is removed, and returns its URL. It listens a moment later. */
+    public String behindPgBouncer(String poolMode) throws IOException {
+        int front = FreePorts.one();
+        Path users = Files.writeString(folder.resolve("users"), "\"swell\" \"\"\n");
+        Path settings = Files.writeString(
+                folder.resolve(front + ".ini"),
+                """
+                [databases]
+                postgres = host=127.0.0.1 port=%d
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = %d
+                unix_socket_dir =
+                auth_type = trust
+                auth_file = %s
+                pool_mode = %s
+                server_round_robin = 1
+                ignore_startup_parameters = extra_float_digits
+                """
+                        .formatted(port, front, users, poolMode));
+        poolers.add(begin(List.of(PGBOUNCER.toString(), settings.toString())));
+        return url(front);
+    }
+
+    public void start() throws Exception {
         run("pg_ctl", "start", "--timeout=120");
     }
 
-    void stop() throws Exception {
+    public void stop() throws Exception {
         run("pg_ctl", "stop", "--timeout=120");
     }
 
-    void remove() throws Exception {
+    public void remove() throws Exception {
+        for (Process pooler : poolers) {
+            pooler.destroyForcibly().waitFor();
+        }
         stop();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -78,17 +113,23 @@ final class PostgresServer {
     }
 
     private void run(String program, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(programs.resolve(program).toString(), "--pgdata=data"));
+        command.addAll(List.of(arguments));
+        int exitCode = begin(command).waitFor();
+        assertThat(exitCode)
+                .as("%s%n%s", command, Files.readString(folder.resolve("log")))
+                .isZero();
+    }
+
+    private Process begin(List<String> program) throws IOException {
         List<String> command = new ArrayList<>(
                 IS_ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
-        command.addAll(List.of(programs.resolve(program).toString(), "--pgdata=data"));
-        command.addAll(List.of(arguments));
-        Path log = folder.resolve("log");
-        int exitCode = new ProcessBuilder(command)
+        command.addAll(program);
+        return new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start()
-                .waitFor();
-        assertThat(exitCode).as("%s%n%s", command, Files.readString(log)).isZero();
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .start();
     }
 }
