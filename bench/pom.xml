@@ -14,6 +14,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <jmh.version>1.37</jmh.version>
+    <db-scheduler.version>15.6.0</db-scheduler.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <pekko.version>${pekko-node.version}</pekko.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
@@ -27,6 +28,24 @@
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>${db-scheduler.version}</version>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>

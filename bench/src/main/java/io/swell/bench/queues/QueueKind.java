@@ -73,7 +73,7 @@ interface QueueKind {
     }
 
     static List<QueueKind> all() {
-        return List.of(new Kafka());
+        return List.of(new Postgres(), new Redis(), new Kafka());
     }
 
     static QueueKind named(String name) {

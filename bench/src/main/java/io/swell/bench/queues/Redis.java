@@ -1,0 +1,126 @@
+package io.swell.bench.queues;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.swell.redis.RedisQueue;
+import io.swell.testsupport.RedisServer;
+import io.swell.worker.QueueWorker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.XReadGroupParams;
+import redis.clients.jedis.resps.StreamEntry;
+import redis.clients.jedis.resps.StreamGroupInfo;
+
+/** Streams with one group, on a server that stores nothing. */
+final class Redis implements QueueKind {
+
+    private static final String GROUP = "workers";
+    private static final int CONNECTIONS = 20;
+    private static final Map<String, JedisPooled> POOLS = new ConcurrentHashMap<>();
+
+    @Override
+    public String name() {
+        return "redis";
+    }
+
+    @Override
+    public List<Load> loads() {
+        return List.of(new Load(4, 30_000), new Load(16, 50_000));
+    }
+
+    @Override
+    public Server start() throws IOException {
+        return new Streams(new RedisServer());
+    }
+
+    @Override
+    public QueueWorker<?> worker(Queue queue, Task task) {
+        return QueueWorker.of(
+                new RedisQueue(pool(queue.address()), queue.name(), GROUP, Duration.ofSeconds(queue.leaseSeconds()), 5),
+                entry -> task.run(job(entry)));
+    }
+
+    @Override
+    public List<Rival> rivals() {
+        return List.of(new Rival("hand-written loop", 0.5, Redis::loop));
+    }
+
+    /** Each thread reads an entry, runs it and acknowledges it. */
+    private static Closeable loop(Queue queue, Task task) {
+        JedisPooled redis = pool(queue.address());
+        XReadGroupParams one = new XReadGroupParams().count(1).block(100);
+        Map<String, StreamEntryID> unread = Map.of(queue.name(), StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY);
+        return Loops.start(queue.slots(), thread -> {
+            var streams = redis.xreadGroup(GROUP, "loop-" + thread, one, unread);
+            if (streams != null) {
+                StreamEntry entry = streams.get(0).getValue().get(0);
+                task.run(job(entry));
+                redis.xack(queue.name(), GROUP, entry.getID());
+            }
+        });
+    }
+
+    private static long job(StreamEntry entry) {
+        return Long.parseLong(entry.getFields().getOrDefault("job", ""));
+    }
+
+    private static JedisPooled pool(String address) {
+        return POOLS.computeIfAbsent(address, url -> {
+            JedisPooled pool = new JedisPooled(url);
+            pool.getPool().setMaxTotal(CONNECTIONS);
+            pool.getPool().setMaxIdle(CONNECTIONS);
+            return pool;
+        });
+    }
+
+    private record Streams(RedisServer server) implements Server {
+
+        @Override
+        public String address() {
+            return "redis://127.0.0.1:" + server.port();
+        }
+
+        @Override
+        public void create(Queue queue) {
+            pool(address()).xgroupCreate(queue.name(), GROUP, new StreamEntryID(), true);
+        }
+
+        @Override
+        public void add(Queue queue, long first, int count) {
+            try (Pipeline all = pool(address()).pipelined()) {
+                for (long job = first; job < first + count; job++) {
+                    all.xadd(queue.name(), StreamEntryID.NEW_ENTRY, Map.of("job", Long.toString(job)));
+                }
+            }
+        }
+
+        @Override
+        public long unfinished(Queue queue) {
+            JedisPooled redis = pool(address());
+            StreamGroupInfo group = redis.xinfoGroups(queue.name()).get(0);
+            return group.getPending()
+                    + redis.xrange(queue.name(), "(" + group.getLastDeliveredId(), "+")
+                            .size();
+        }
+
+        @Override
+        public Set<Long> dead(Queue queue) {
+            return pool(address()).xrange(queue.name() + ":" + GROUP + ":dead", "-", "+").stream()
+                    .map(Redis::job)
+                    .collect(toSet());
+        }
+
+        @Override
+        public void close() throws InterruptedException {
+            pool(address()).close();
+            server.kill();
+        }
+    }
+}
