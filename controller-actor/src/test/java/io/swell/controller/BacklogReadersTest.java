@@ -14,6 +14,7 @@ import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,8 @@ class BacklogReadersTest {
 
     private BacklogCommand offer(TestProbe<BacklogCommand> process, long seconds, BacklogReading reading) {
         readers.check(seconds * 1_000_000);
-        readers.take(new OfferBacklog(CARTS, true, false, reading, process.getRef()), seconds * 1_000_000);
+        readers.take(
+                new OfferBacklog(CARTS, true, false, reading, Optional.empty(), process.getRef()), seconds * 1_000_000);
         return process.receiveMessage();
     }
 }

@@ -28,7 +28,7 @@ public interface JobQueue<J> extends AutoCloseable {
 
     /**
      * Takes a job that is in memory already, for the slot and thread of one that was just acknowledged. That saves a poll for each
-     * job. Must not block.
+     * job. Must not block. Not called for a queue that acknowledges in batches.
      */
     default Optional<J> next(J done) {
         return Optional.empty();

@@ -4,7 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
+import io.swell.worker.running.BlockingWorker;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -23,15 +26,36 @@ public interface QueueWorker<J> {
         QueueWorker<?> create(ReplicaContext replica) throws Exception;
     }
 
-    /** Does one job, and may block. It is interrupted if its node ends before the job does. */
+    /** Does one job, and may block. It is interrupted at its timeout, if it loses its lease, or if its node ends first. */
     @FunctionalInterface
     interface Task<J> {
         void run(J job) throws Exception;
     }
 
+    /** A {@link Task} that can ask for the job's request id, its remaining time, and whether it should stop. */
+    @FunctionalInterface
+    interface TaskWithContext<J> {
+        void run(J job, RequestContext context) throws Exception;
+    }
+
     /** A worker that runs the task for each job of the queue, up to {@code max-ongoing-requests} at a time, and closes the queue. */
     static <J> QueueWorker<J> of(JobQueue<J> queue, Task<J> task) {
-        return new BlockingWorker<>(queue, task);
+        return withContext(queue, (job, context) -> task.run(job));
+    }
+
+    /** The same with a timeout for each attempt. A task that takes longer is interrupted, and its job fails when it has returned. */
+    static <J> QueueWorker<J> of(JobQueue<J> queue, Task<J> task, Duration timeout) {
+        return withContext(queue, (job, context) -> task.run(job), timeout);
+    }
+
+    /** As {@link #of(JobQueue, Task)}. */
+    static <J> QueueWorker<J> withContext(JobQueue<J> queue, TaskWithContext<J> task) {
+        return new BlockingWorker<>(queue, task, Optional.empty());
+    }
+
+    /** As {@link #of(JobQueue, Task, Duration)}. */
+    static <J> QueueWorker<J> withContext(JobQueue<J> queue, TaskWithContext<J> task, Duration timeout) {
+        return new BlockingWorker<>(queue, task, Optional.of(timeout));
     }
 
     /** Called once, before the first poll. If it fails, the replica cannot start. */
@@ -53,9 +77,19 @@ public interface QueueWorker<J> {
     /**
      * Does a job and acknowledges it. The job has a slot until the stage completes; a failure is logged and counted.
      *
-     * @param context is abandoned if the node ends before the job does
+     * @param context is abandoned at the job's timeout, if it loses its lease, or if the node ends first
      */
     CompletionStage<Void> work(J job, RequestContext context) throws Exception;
+
+    /** The time after which a job's context is abandoned; empty for none. May be called from any thread. */
+    default Optional<Duration> timeout(J job) {
+        return Optional.empty();
+    }
+
+    /** Names a job in logs and traces; empty for no name. May be called from any thread. */
+    default String nameOf(J job) {
+        return "";
+    }
 
     /** Called once when the replica drains: no poll follows, and running jobs go on. */
     default void finish() throws Exception {}

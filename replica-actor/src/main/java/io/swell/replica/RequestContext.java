@@ -33,6 +33,6 @@ public interface RequestContext {
      */
     boolean isAbandoned();
 
-    /** Runs a callback once when the caller stops waiting, or at once if it has. Exceptions are logged. */
+    /** Runs a callback once when the caller stops waiting, or at once if it has. Exceptions are logged. While {@code handle} blocks, it runs on another thread. */
     void onAbandoned(Runnable callback);
 }

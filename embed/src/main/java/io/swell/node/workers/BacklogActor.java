@@ -18,8 +18,11 @@ import io.swell.shared.protocol.BacklogCommand.StandBy;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
+import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.Term;
 import io.swell.worker.Backlog;
+import io.swell.worker.running.JobMeter;
+import io.swell.worker.running.UserCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
             BacklogSource source,
             Optional<TargetResizer> target,
             JobMeter meter,
+            Supplier<WorkerHealth> replicas,
             ActorRef<ControllerCommand> controller) {}
 
     enum Signal implements BacklogCommand.Local {
@@ -112,6 +117,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                         setup.target().isPresent(),
                         isLeaving,
                         reading,
+                        Optional.of(setup.replicas().get()),
                         getContext().getSelf()));
         return this;
     }
@@ -161,7 +167,9 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                 backlog.minTimeBetweenChanges().toMillis(),
                 BacklogCommand.NO_SIZE,
                 List.of(),
-                "");
+                "",
+                backlog.dead(),
+                WorkerHealth.NONE.with(backlog.problem()).problem());
         return setup.target()
                 .map(TargetResizer::read)
                 .orElse(completedFuture(ofQueue))

@@ -16,12 +16,16 @@ import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.ScaleTarget;
-import java.util.HashSet;
+import io.swell.worker.running.JobMeter;
+import io.swell.worker.running.Jobs;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -54,9 +58,10 @@ public final class QueueWorkers implements Extension {
     /** Workers are registered before Swell starts, since replicas may be ordered as soon as it runs. */
     private final CompletionStage<Links> connected = new CompletableFuture<>();
 
-    private final Set<DeploymentId> registered = new HashSet<>();
+    /** The started replicas of each deployment that is registered. */
+    private final Map<DeploymentId, Set<Jobs<?>>> replicas = new HashMap<>();
+
     private final List<ActorRef<BacklogCommand>> readers = new CopyOnWriteArrayList<>();
-    private final Set<ActorRef<JobLoop.Command>> loops = ConcurrentHashMap.newKeySet();
     private boolean isLeaving;
 
     private QueueWorkers(ActorSystem<?> system) {
@@ -83,7 +88,9 @@ public final class QueueWorkers implements Extension {
     public RequestHandlerFactory worker(DeploymentId deployment, QueueWorker.Factory factory) {
         JobMeter meter = register(deployment, new WorkerBacklog(deployment, factory, system), Optional.empty());
         return replica -> new WorkerHandler(
-                requireNonNull(factory.create(replica), "null was created instead of a worker"), replica, meter, this);
+                requireNonNull(factory.create(replica), "null was created instead of a worker"),
+                meter,
+                jobs -> track(deployment, jobs));
     }
 
     /** Registers a scale target. */
@@ -97,7 +104,8 @@ public final class QueueWorkers implements Extension {
 
     private synchronized JobMeter register(
             DeploymentId deployment, BacklogSource source, Optional<TargetResizer> target) {
-        if (!registered.add(deployment)) {
+        Set<Jobs<?>> started = ConcurrentHashMap.newKeySet();
+        if (replicas.putIfAbsent(deployment, started) != null) {
             throw new IllegalArgumentException(deployment + " already has a worker or scale target in this process");
         }
         LoadMeter load = new LoadMeter(System.nanoTime());
@@ -108,17 +116,23 @@ public final class QueueWorkers implements Extension {
                 nanos -> connected.thenAccept(links -> links.served().accept(deployment, nanos)));
         connected.thenAccept(links -> {
             links.pusher().tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), load));
-            BacklogActor.Setup setup = new BacklogActor.Setup(deployment, source, target, meter, links.controller());
+            BacklogActor.Setup setup = new BacklogActor.Setup(
+                    deployment, source, target, meter, () -> health(started), links.controller());
             readers.add(system.systemActorOf(BacklogActor.create(setup), "swell-backlog-" + deployment, Props.empty()));
         });
         return meter;
     }
 
-    synchronized void track(ActorRef<JobLoop.Command> loop, CompletionStage<Void> stopped) {
-        loops.add(loop);
-        stopped.thenRun(() -> loops.remove(loop));
+    private static WorkerHealth health(Set<Jobs<?>> replicas) {
+        return replicas.stream().map(Jobs::health).reduce(WorkerHealth.NONE, WorkerHealth::plus);
+    }
+
+    private synchronized void track(DeploymentId deployment, Jobs<?> jobs) {
+        Set<Jobs<?>> started = requireNonNull(replicas.get(deployment));
+        started.add(jobs);
+        jobs.stopped().thenRun(() -> started.remove(jobs));
         if (isLeaving) {
-            loop.tell(JobLoop.Signal.LEAVE);
+            jobs.leave();
         }
     }
 
@@ -127,7 +141,7 @@ public final class QueueWorkers implements Extension {
         if (!isLeaving) {
             isLeaving = true;
             readers.forEach(reader -> reader.tell(BacklogActor.Signal.LEAVE));
-            loops.forEach(loop -> loop.tell(JobLoop.Signal.LEAVE));
+            replicas.values().forEach(started -> started.forEach(Jobs::leave));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.worker.ScaleTarget;
+import io.swell.worker.running.UserCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;

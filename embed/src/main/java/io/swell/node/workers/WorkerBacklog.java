@@ -11,6 +11,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueWorker;
+import io.swell.worker.running.UserCalls;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

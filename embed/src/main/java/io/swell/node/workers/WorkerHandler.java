@@ -1,70 +1,51 @@
 package io.swell.node.workers;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.Objects.requireNonNull;
 
-import akka.actor.typed.ActorRef;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.replica.running.PulledJobs;
-import io.swell.replica.running.RequestGauge;
+import io.swell.replica.running.Work;
 import io.swell.worker.QueueWorker;
-import java.util.concurrent.CompletableFuture;
+import io.swell.worker.running.JobMeter;
+import io.swell.worker.running.Jobs;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets an ordinary replica run a worker: it passes the replica's phases on to a {@link JobLoop}. */
-final class WorkerHandler implements RequestHandler<Object, Object>, PulledJobs {
+/** Lets a replica start and stop a worker as it does a handler. Its work is {@link Jobs}. */
+final class WorkerHandler implements RequestHandler<Object, Object>, Work.Source {
 
     private final QueueWorker<?> worker;
-    private final ReplicaContext replica;
     private final JobMeter meter;
-    private final QueueWorkers workers;
-    private final JobLoop.Progress progress =
-            new JobLoop.Progress(new CompletableFuture<>(), new CompletableFuture<>());
-    private @Nullable ActorRef<JobLoop.Command> loop;
+    private final Consumer<Jobs<?>> whenStarted;
+    private @Nullable Jobs<?> jobs;
 
-    WorkerHandler(QueueWorker<?> worker, ReplicaContext replica, JobMeter meter, QueueWorkers workers) {
+    WorkerHandler(QueueWorker<?> worker, JobMeter meter, Consumer<Jobs<?>> whenStarted) {
         this.worker = worker;
-        this.replica = replica;
         this.meter = meter;
-        this.workers = workers;
+        this.whenStarted = whenStarted;
+    }
+
+    @Override
+    public Work work(Work.Site site) {
+        jobs = new Jobs<>(worker, site, meter);
+        return jobs;
     }
 
     @Override
     public CompletionStage<Void> start(ReplicaContext context) throws Exception {
-        return worker.start(context);
-    }
-
-    @Override
-    public void begin(RequestGauge gauge, int slots) {
-        loop = replica.spawn(
-                JobLoop.create(worker, new JobLoop.Slots(replica.replica(), slots, gauge, meter), progress),
-                "swell-jobs");
-        workers.track(loop, progress.stopped());
+        Jobs<?> own = requireNonNull(jobs);
+        return worker.start(context).thenCompose(started -> own.listen()).thenRun(() -> whenStarted.accept(own));
     }
 
     @Override
     public CompletionStage<Object> handle(Object request, RequestContext context) {
-        throw new UnsupportedOperationException(
-                context.replica().deployment() + " takes jobs from its queue and cannot be called");
+        throw new IllegalStateException("a replica passes no request to a handler that has its own work");
     }
 
     @Override
-    public CompletionStage<Void> finish() {
-        if (loop == null) {
-            return completedFuture(null);
-        }
-        loop.tell(JobLoop.Signal.FINISH);
-        return progress.finished();
-    }
-
-    @Override
-    public CompletionStage<Void> stop() throws Exception {
-        if (loop == null) {
-            return worker.stop();
-        }
-        loop.tell(JobLoop.Signal.STOP);
-        return progress.stopped();
+    public CompletionStage<Void> stop() {
+        return requireNonNull(jobs).stop();
     }
 }

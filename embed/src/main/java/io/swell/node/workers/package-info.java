@@ -1,4 +1,4 @@
-/** Internal. Runs the jobs of workers, reads backlogs and resizes scale targets. */
+/** Internal. Registers workers, reads backlogs and resizes scale targets. */
 @NullMarked
 package io.swell.node.workers;
 

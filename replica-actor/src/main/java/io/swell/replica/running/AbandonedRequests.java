@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,16 +11,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects replicas that must be replaced because requests still run although their callers have given up: they may
  * never end, and each uses a slot. The limit is {@code abandoned-request-timeout}, or a tenth of it if such requests
- * use all slots.
+ * use all slots and their timeouts are over. A cancellation alone does not show that a request takes too long.
  *
  * <p>It checks on the timer's thread, since user code may block the replica's. A caller has given up when its timeout
  * is over, even if the replica was not told.
  */
-final class AbandonedRequests {
+public final class AbandonedRequests {
 
     /** Runs a task once, later. */
     interface Timer {
         Runnable schedule(Duration delay, Runnable task);
+
+        static Timer of(ActorSystem<?> system) {
+            return (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext())::cancel;
+        }
     }
 
     /** The limit is this many times shorter if abandoned requests use all slots. */
@@ -34,7 +39,7 @@ final class AbandonedRequests {
     private final Timer timer;
     private final CallingThread thread;
     private final Consumer<String> needsReplacing;
-    private final Set<ActiveRequest> running = ConcurrentHashMap.newKeySet();
+    private final Set<WorkContext> running = ConcurrentHashMap.newKeySet();
     private @Nullable Runnable cancelTimer;
     private long timerNanos;
     /** The reason that was reported last; empty for none. */
@@ -63,21 +68,21 @@ final class AbandonedRequests {
         this.needsReplacing = needsReplacing;
     }
 
-    void begun(ActiveRequest request) {
+    public void begun(WorkContext request) {
         if (limitNanos > 0) {
             running.add(request);
-            checkBy(request.givenUpNanos() + limitNanos / FACTOR_IF_FULL);
+            checkBy(overdueNanos(request));
         }
     }
 
     /** The caller gave up before its time was over. */
-    void abandoned(ActiveRequest request) {
+    void abandoned(WorkContext request) {
         if (running.contains(request)) {
-            checkBy(request.givenUpNanos() + limitNanos / FACTOR_IF_FULL);
+            checkBy(overdueNanos(request));
         }
     }
 
-    void ended(ActiveRequest request) {
+    public void ended(WorkContext request) {
         if (running.remove(request)) {
             checkAgainIfReported();
         }
@@ -91,9 +96,13 @@ final class AbandonedRequests {
     /** Whether abandoned requests require a replacement of the replica, and it has no other requests. */
     synchronized boolean areTheOnlyRequests() {
         return !reported.isEmpty()
-                && running.stream()
-                        .allMatch(request ->
-                                nanoTime.getAsLong() - request.givenUpNanos() >= limitNanos / FACTOR_IF_FULL);
+                && running.stream().allMatch(request -> nanoTime.getAsLong() - overdueNanos(request) >= 0);
+    }
+
+    /** From when a request counts towards a replica whose slots all hang. */
+    private long overdueNanos(WorkContext request) {
+        long givenUp = request.givenUpNanos();
+        return givenUp + Math.min(limitNanos, request.deadlineNanos() - givenUp + limitNanos / FACTOR_IF_FULL);
     }
 
     private synchronized void checkAgainIfReported() {
@@ -125,12 +134,13 @@ final class AbandonedRequests {
         int overdue = 0;
         long longest = 0;
         long next = Long.MAX_VALUE;
-        for (ActiveRequest request : running) {
+        for (WorkContext request : running) {
             long overtime = now - request.givenUpNanos();
-            overdue += overtime >= limitNanos / FACTOR_IF_FULL ? 1 : 0;
+            long untilOverdue = overdueNanos(request) - now;
+            overdue += untilOverdue <= 0 ? 1 : 0;
             longest = Math.max(longest, overtime);
-            long due = overtime < limitNanos / FACTOR_IF_FULL ? limitNanos / FACTOR_IF_FULL : limitNanos;
-            next = overtime < due ? Math.min(next, due - overtime) : next;
+            long untilDue = untilOverdue > 0 ? untilOverdue : limitNanos - overtime;
+            next = untilDue > 0 ? Math.min(next, untilDue) : next;
         }
         boolean isBlocked = overdue > 0 && overdue == running.size() && thread.isInside();
         boolean needed = overdue >= slots || isBlocked || longest >= limitNanos;

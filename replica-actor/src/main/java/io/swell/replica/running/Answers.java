@@ -15,6 +15,7 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
+import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
@@ -138,6 +139,16 @@ public final class Answers {
     boolean fail(Execute execute, String errorType, String message, boolean inLine) {
         return channel.answer(
                 new RequestFailed(execute.requestId(), errorType, message, inLine), execute.replyTo(), whenSent);
+    }
+
+    /** Answers a caller of a replica that runs jobs. */
+    void cannotBeCalled(ReplicaCommand message) {
+        if (message instanceof Execute execute) {
+            String why = replica.deployment() + " takes jobs from its queue and cannot be called";
+            fail(execute, new UnsupportedOperationException(why), false);
+        } else if (message instanceof Abandon order) {
+            doesNotHave(order);
+        }
     }
 
     /** A refusal that waits takes no slot. */

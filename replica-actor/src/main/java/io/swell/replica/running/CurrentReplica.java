@@ -3,6 +3,7 @@ package io.swell.replica.running;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,18 @@ public final class CurrentReplica {
     /** The replica's actor, which ends when the handler has stopped; empty outside of user code. */
     public static Optional<ActorRef<?>> actor() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Runs tasks as user code of a replica. */
+    static Executor executor(ActorRef<?> replica, Executor threads) {
+        return task -> threads.execute(() -> {
+            CURRENT.set(replica);
+            try {
+                task.run();
+            } finally {
+                CURRENT.set(null);
+            }
+        });
     }
 
     static <T extends @Nullable Object> T call(ActorRef<?> replica, Callable<T> userCode) throws Exception {

@@ -51,6 +51,19 @@ final class Fitness {
         tell();
     }
 
+    /**
+     * Runs the handler's check on this thread, unless the last one has not ended.
+     *
+     * @param timer notices a check that blocks for as long as it takes to fail {@link #MOST_CHECKS_FAILED} times
+     */
+    void check(GuardedHandler handler, AbandonedRequests.Timer timer) {
+        if (beginsCheck()) {
+            Runnable returned = timer.schedule(CHECK_INTERVAL.multipliedBy(MOST_CHECKS_FAILED), this::checkBlocks);
+            handler.check().thenAccept(outcome -> checkEnded(outcome.failure()));
+            returned.run();
+        }
+    }
+
     /** Whether to start a check. If the previous one has not ended, it has failed. */
     synchronized boolean beginsCheck() {
         if (isChecking) {

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.timer.SameThread;
@@ -39,6 +40,19 @@ final class GuardedHandler {
         this.jsonCalls = jsonCalls;
     }
 
+    /** Runs the handler's constructor or factory on this thread. */
+    static GuardedHandler create(
+            String name, HandlerFactories factories, ReplicaContext context, ActorRef<?> replica, CallingThread thread)
+            throws Exception {
+        return new GuardedHandler(
+                replica,
+                thread.call(() -> CurrentReplica.call(replica, () -> factories.create(name, context))),
+                thread,
+                new JsonCalls(
+                        context.system(),
+                        created -> factories.typesOf(context.replica().deployment(), name, created)));
+    }
+
     /** Name of the handler's class. The JVM gives lambdas a name that says no more than which class contains them. */
     String className() {
         String name = handler.getClass().getName();
@@ -66,9 +80,9 @@ final class GuardedHandler {
         return outcome.failure() == null ? null : Failures.rootCause(outcome.failure());
     }
 
-    /** The jobs of a handler that fetches work itself. */
-    Optional<PulledJobs> jobs() {
-        return handler instanceof PulledJobs jobs ? Optional.of(jobs) : Optional.empty();
+    /** The work of a handler that brings its own. */
+    Optional<Work> ownWork(Work.Site site) {
+        return handler instanceof Work.Source source ? Optional.of(source.work(site)) : Optional.empty();
     }
 
     /** Whether the handler has a health check. */

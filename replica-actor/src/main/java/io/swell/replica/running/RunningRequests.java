@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,7 +27,7 @@ final class RunningRequests {
 
     private final int limit;
     private final RequestGauge gauge;
-    /** Oldest first. */
+    /** Oldest first. Changed only under its lock, which {@link #find} takes on other threads. */
     private final Map<Key, ActiveRequest> requests = new LinkedHashMap<>();
 
     private final Set<Key> givenUp = new LinkedHashSet<>();
@@ -74,14 +75,19 @@ final class RunningRequests {
     }
 
     void begin(ActiveRequest request) {
-        requests.put(keyOf(request.execute()), request);
+        synchronized (requests) {
+            requests.put(keyOf(request.execute()), request);
+        }
         abandoned.begun(request);
         measure();
     }
 
     /** Whether it was still running and must be answered now. */
     boolean end(ActiveRequest request) {
-        boolean wasRunning = requests.remove(keyOf(request.execute()), request);
+        boolean wasRunning;
+        synchronized (requests) {
+            wasRunning = requests.remove(keyOf(request.execute()), request);
+        }
         if (wasRunning) {
             abandoned.ended(request);
             gauge.ended(request.begunNanos());
@@ -128,17 +134,36 @@ final class RunningRequests {
             }
             return false;
         }
-        if (!request.isAnswered()) {
+        abandon(request, order);
+        return true;
+    }
+
+    /** Runs callbacks of user code. Thread-safe. */
+    void abandon(ActiveRequest request, Abandon order) {
+        if (request.isAnswered()) {
+            return;
+        }
+        if (order.superseded()) {
+            request.supersede();
+        } else {
             request.abandon();
             abandoned.abandoned(request);
         }
-        return true;
+    }
+
+    /** The running request that an order means. Thread-safe. */
+    Optional<ActiveRequest> find(Abandon order) {
+        synchronized (requests) {
+            return Optional.ofNullable(requests.get(new Key(order.replyTo(), order.requestId())));
+        }
     }
 
     /** Removes all; they must be answered now. */
     List<ActiveRequest> endAll() {
         List<ActiveRequest> ended = List.copyOf(requests.values());
-        requests.clear();
+        synchronized (requests) {
+            requests.clear();
+        }
         streams.clear();
         unsentAnswers = 0;
         abandoned.endedAll();

@@ -67,8 +67,8 @@ final class AbandonedRequestsTest {
                 new Execute(1, Payload.of("x"), callerWaits, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE),
                 TestSystems.replica("a"),
                 new CallGraph(),
-                new ReplicaLog("a"),
-                () -> now);
+                () -> now,
+                now);
         requests.begun(request);
         return request;
     }
@@ -114,15 +114,28 @@ final class AbandonedRequestsTest {
     }
 
     @Test
-    void aCancelledRequestIsAbandonedAtOnce() {
-        ActiveRequest one = begin();
-        ActiveRequest other = begin();
+    void cancelledRequestsMayRunForTheWholeLimitWhileTheirTimeoutsAreNotOver() {
+        ActiveRequest one = begin(Duration.ofHours(1));
+        ActiveRequest other = begin(Duration.ofHours(1));
         pass(Duration.ofSeconds(2));
         one.abandon();
         requests.abandoned(one);
         other.abandon();
         requests.abandoned(other);
-        pass(Duration.ofSeconds(6));
+        pass(Duration.ofMillis(59_999));
+        assertThat(told).isEmpty();
+        pass(Duration.ofMillis(1));
+        assertThat(told).hasSize(1);
+        assertThat(requests.areTheOnlyRequests()).isTrue();
+    }
+
+    @Test
+    void attemptsThatLostHangNoSoonerThanWithoutHedging() {
+        begin(Duration.ofHours(1)).supersede();
+        begin(Duration.ofHours(1)).supersede();
+        pass(Duration.ofHours(1).plusMillis(5_999));
+        assertThat(told).isEmpty();
+        pass(Duration.ofMillis(1));
         assertThat(told).hasSize(1);
     }
 

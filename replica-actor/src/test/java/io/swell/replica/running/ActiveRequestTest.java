@@ -22,7 +22,7 @@ final class ActiveRequestTest {
         TestInbox<HandleCommand> handle = TestInbox.create();
         Execute execute =
                 new Execute(1, Payload.of("text"), remaining, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE);
-        return new ActiveRequest(execute, TestSystems.replica("a"), new CallGraph(), new ReplicaLog("a"), nanos::get);
+        return new ActiveRequest(execute, TestSystems.replica("a"), new CallGraph(), nanos::get, nanos.get());
     }
 
     @Test
@@ -35,6 +35,20 @@ final class ActiveRequestTest {
 
         nanos.addAndGet(Duration.ofMillis(80).toNanos());
         assertThat(request.remaining()).isZero();
+    }
+
+    @Test
+    void isAbandonedAtItsDeadlineWithoutBeingToldUnlessItWasAnswered() {
+        ActiveRequest slow = lasting(Duration.ofMillis(100));
+        ActiveRequest answered = lasting(Duration.ofMillis(100));
+        answered.answered();
+        nanos.addAndGet(Duration.ofMillis(99).toNanos());
+        assertThat(slow.isAbandoned()).isFalse();
+
+        nanos.addAndGet(Duration.ofMillis(1).toNanos());
+
+        assertThat(slow.isAbandoned()).isTrue();
+        assertThat(answered.isAbandoned()).isFalse();
     }
 
     @Test

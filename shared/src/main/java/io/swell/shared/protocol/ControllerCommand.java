@@ -11,11 +11,13 @@ import io.swell.shared.id.MetricName;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
+import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Everything a {@code ControllerActor} accepts. */
@@ -314,14 +316,45 @@ public sealed interface ControllerCommand {
      *
      * @param scaleTarget whether it has a scale target and not a worker
      * @param reading the latest one, if it is the reader
+     * @param replicas of the worker in this process; empty from an older version
      */
     record OfferBacklog(
             DeploymentId deployment,
             boolean scaleTarget,
             boolean leaving,
             BacklogReading reading,
+            Optional<WorkerHealth> replicas,
             ActorRef<BacklogCommand> replyTo)
             implements ControllerCommand, WireMessage {}
+
+    /**
+     * Whether the jobs of some replicas move.
+     *
+     * @param working replicas whose last poll succeeded
+     * @param stalled replicas that have not been able to take or acknowledge jobs for some time
+     * @param problem why replicas are stalled, or else why some jobs do not move; empty if all do
+     */
+    record WorkerHealth(int working, int stalled, String problem) {
+
+        public static final WorkerHealth NONE = new WorkerHealth(0, 0, "");
+
+        private static final int LONGEST_PROBLEM = 300;
+
+        public WorkerHealth {
+            problem = ShortText.of(problem, LONGEST_PROBLEM);
+        }
+
+        /** The same with a problem, unless it has one already. */
+        public WorkerHealth with(String other) {
+            return plus(new WorkerHealth(0, 0, other));
+        }
+
+        public WorkerHealth plus(WorkerHealth other) {
+            boolean keepsProblem = stalled > 0 || (other.stalled == 0 && !problem.isEmpty());
+            return new WorkerHealth(
+                    working + other.working, stalled + other.stalled, keepsProblem ? problem : other.problem);
+        }
+    }
 
     /**
      * What a queue or a scale target allows.
@@ -331,6 +364,8 @@ public sealed interface ControllerCommand {
      * @param size of a scale target, or {@link BacklogCommand#NO_SIZE}
      * @param allowedSizes ascending; empty for any
      * @param resizeFailure why the last change of size failed; empty if it did not
+     * @param dead jobs that were given up. Older versions send neither this nor {@code stuck}
+     * @param stuck why some jobs do not move; empty if all do
      */
     record BacklogReading(
             String problem,
@@ -338,7 +373,23 @@ public sealed interface ControllerCommand {
             long pauseMillis,
             int size,
             List<Integer> allowedSizes,
-            String resizeFailure) {
+            String resizeFailure,
+            long dead,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String stuck) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public BacklogReading {}
+
+        /** Without dead or stuck jobs. */
+        public BacklogReading(
+                String problem,
+                int usefulReplicas,
+                long pauseMillis,
+                int size,
+                List<Integer> allowedSizes,
+                String resizeFailure) {
+            this(problem, usefulReplicas, pauseMillis, size, allowedSizes, resizeFailure, 0, "");
+        }
 
         public static final BacklogReading NONE = failed("the backlog has not been read yet");
 

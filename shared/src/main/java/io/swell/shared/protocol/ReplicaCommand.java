@@ -88,9 +88,21 @@ public sealed interface ReplicaCommand {
      * The caller of this request no longer waits. Answered with {@link HandleCommand.RequestUnknown} if the replica has
      * not begun it, and then it never begins; otherwise with the ordinary answer of the request. Processed before
      * requests in the replica's mailbox. No effect on the streams of a request that has been answered.
+     *
+     * @param superseded whether another attempt of the call has answered. Older versions do not send it
      */
-    record Abandon(long requestId, ActorRef<HandleCommand> replyTo)
-            implements ReplicaCommand, WireMessage, ControlMessage {}
+    record Abandon(
+            long requestId, ActorRef<HandleCommand> replyTo, @JsonInclude(Include.NON_DEFAULT) boolean superseded)
+            implements ReplicaCommand, WireMessage, ControlMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Abandon {}
+
+        /** The caller has given up. */
+        public Abandon(long requestId, ActorRef<HandleCommand> replyTo) {
+            this(requestId, replyTo, false);
+        }
+    }
 
     /** The process has no request for the offered slot. */
     record DeclineSlot(ActorRef<HandleCommand> handle) implements ReplicaCommand, WireMessage {}

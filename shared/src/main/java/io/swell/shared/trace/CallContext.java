@@ -28,10 +28,13 @@ public record CallContext(String requestId, String traceparent, String tracestat
     /** For a call that this thread makes: the context of the request that it works on, or else a new one. */
     public static CallContext ofCall() {
         @Nullable CallContext current = CURRENT.get();
-        return current != null && !current.requestId().isEmpty()
-                ? current
-                : new CallContext(
-                        HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()), "", "");
+        return current != null && !current.requestId().isEmpty() ? current : random();
+    }
+
+    /** A new context with a random id. */
+    public static CallContext random() {
+        return new CallContext(
+                HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()), "", "");
     }
 
     /**

@@ -17,12 +17,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spans of OpenTelemetry: {@code call NAME} at the caller, and below it {@code wait} and {@code run NAME}. Does nothing until the
+ * Spans of OpenTelemetry: {@code call NAME} at the caller, and below it {@code wait} and {@code run NAME}; {@code job NAME} for a job. Does nothing until the
  * program, or its agent, has set up OpenTelemetry.
  */
 final class OpenTelemetryTracing implements Tracing {
@@ -76,6 +77,17 @@ final class OpenTelemetryTracing implements Tracing {
                     .setSpanKind(SpanKind.SERVER)
                     .setAttribute("swell.replica", replica.toString());
             return begin(span, extracted(context), replica.deployment(), context);
+        });
+    }
+
+    @Override
+    public Step job(ReplicaId replica, CallContext context, Supplier<String> name) {
+        return guarded(Untraced.NOTHING.job(replica, context, name), tracer -> {
+            SpanBuilder span = tracer.spanBuilder("job " + replica.deployment())
+                    .setSpanKind(SpanKind.CONSUMER)
+                    .setAttribute("swell.replica", replica.toString())
+                    .setAttribute("swell.job", name.get());
+            return begin(span, Context.root(), replica.deployment(), context);
         });
     }
 

@@ -5,6 +5,7 @@ import io.swell.shared.id.ReplicaId;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reports calls to a tracing system, if there is one in this process. Otherwise it costs next to nothing. */
@@ -46,4 +47,11 @@ public interface Tracing {
 
     /** User code begins a request, until it has answered. */
     Step run(ReplicaId replica, CallContext context);
+
+    /**
+     * User code begins a job, which starts a trace.
+     *
+     * @param name of the job in its queue; empty for none
+     */
+    Step job(ReplicaId replica, CallContext context, Supplier<String> name);
 }

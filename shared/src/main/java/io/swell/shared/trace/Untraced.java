@@ -4,6 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reports nothing, but passes contexts on: their traces may continue in other processes. */
@@ -35,6 +36,11 @@ final class Untraced implements Tracing {
 
     @Override
     public Step run(ReplicaId replica, CallContext context) {
+        return new Passed(context);
+    }
+
+    @Override
+    public Step job(ReplicaId replica, CallContext context, Supplier<String> name) {
         return new Passed(context);
     }
 }

@@ -82,6 +82,8 @@ class WireRoundTripTest {
                             "cycle",
                             "repeated",
                             "priority")),
+            Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
+            Map.entry(ControllerCommand.OfferBacklog.class, List.of("replicas")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
             Map.entry(ChangeAnswer.class, List.of("storage")),
             Map.entry(SeedCommand.AskCluster.class, List.of("founded")),
@@ -173,7 +175,8 @@ class WireRoundTripTest {
                                 + "ChangeAnswer[deployment, outcome, version, differences, replacesReplicas, unable, present, objection, storage]",
                         prefix + "ControllerCommand$HandlersChecked[process, problems]",
                         prefix + "ControllerCommand$CanaryCounts[directory, deployment, version, tried, others]",
-                        prefix + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replyTo]",
+                        prefix
+                                + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, replyTo]",
                         prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
                         prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
@@ -195,7 +198,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
                                 + " nextWaitedMicros, callId, traceparent, tracestate, callers, cycle, repeated, priority]",
-                        prefix + "ReplicaCommand$Abandon[requestId, replyTo]",
+                        prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded]",
                         prefix + "ReplicaCommand$DeclineSlot[handle]",
@@ -269,12 +272,30 @@ class WireRoundTripTest {
                 if (parts.contains(component.getName())) {
                     assertThat(String.valueOf(component.getAccessor().invoke(arrived)))
                             .as("%s of %s", component.getName(), sample)
-                            .isIn("0", "false", "", "[]");
+                            .isIn("0", "false", "", "[]", "Optional.empty");
                     read++;
                 }
             }
         }
         assertThat(read).isEqualTo(NEWER.values().stream().mapToInt(List::size).sum());
+    }
+
+    @Test
+    void aBacklogReadingOfAnOlderVersionHasNoDeadOrStuckJobs() throws Exception {
+        ObjectMapper cbor = new CBORMapper();
+        WireMessage offer = SAMPLES.stream()
+                .filter(ControllerCommand.OfferBacklog.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        JsonNode tree = cbor.readTree(SERIALIZATION.serialize(offer).get());
+        ((ObjectNode) tree.get("reading")).remove(List.of("dead", "stuck"));
+
+        ControllerCommand.OfferBacklog arrived = SERIALIZATION
+                .deserialize(cbor.writeValueAsBytes(tree), ControllerCommand.OfferBacklog.class)
+                .get();
+
+        assertThat(arrived.reading())
+                .isEqualTo(new ControllerCommand.BacklogReading("away", 8, 90_000, 4, List.of(1, 2, 4), "refused"));
     }
 
     /** All but the one that has a serializer of its own, see {@link PushMetricsSerializerTest}. */

@@ -1,10 +1,10 @@
-package io.swell.node.workers;
+package io.swell.worker.running;
 
 import io.swell.shared.load.LoadMeter;
 import java.util.function.LongConsumer;
 
 /** Counts the jobs of one deployment in this process. Its replicas and the backlog's reader take turns as the meter's one writer. */
-final class JobMeter {
+public final class JobMeter {
 
     /** A larger backlog counts as this many jobs: the meter's integral holds 100 days of them. */
     private static final int MOST_WAITING = 1_000_000;
@@ -14,7 +14,7 @@ final class JobMeter {
     private final LongConsumer served;
 
     /** @param served receives the nanoseconds that each job took, for replays */
-    JobMeter(LoadMeter meter, Runnable reportSoon, LongConsumer served) {
+    public JobMeter(LoadMeter meter, Runnable reportSoon, LongConsumer served) {
         this.served = served;
         this.meter = meter;
         this.reportSoon = reportSoon;
@@ -25,15 +25,16 @@ final class JobMeter {
     }
 
     synchronized void ended(long begunNanos, boolean succeeded) {
-        served.accept(System.nanoTime() - begunNanos);
+        long nowNanos = System.nanoTime();
+        served.accept(nowNanos - begunNanos);
         if (succeeded) {
-            meter.completed(System.nanoTime());
+            meter.completed(nowNanos);
         } else {
-            meter.failed(System.nanoTime());
+            meter.failed(nowNanos);
         }
     }
 
-    synchronized void backlog(long waiting, long arrived) {
+    public synchronized void backlog(long waiting, long arrived) {
         meter.backlog(System.nanoTime(), (int) Math.min(waiting, MOST_WAITING), arrived);
         if (waiting > 0) {
             reportSoon.run();

@@ -1,4 +1,4 @@
-package io.swell.node.workers;
+package io.swell.worker.running;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Calls methods of workers and scale targets. */
-final class UserCalls {
+public final class UserCalls {
 
     static final Logger LOG = LoggerFactory.getLogger("io.swell.worker");
 
     private UserCalls() {}
 
     /** The method's stage. It fails if the method throws anything or returns null. */
-    static <T> CompletionStage<T> call(Callable<? extends CompletionStage<T>> method) {
+    public static <T> CompletionStage<T> call(Callable<? extends CompletionStage<T>> method) {
         try {
             return requireNonNull(method.call(), "null was returned instead of a stage");
         } catch (Throwable e) {
@@ -27,7 +27,7 @@ final class UserCalls {
     }
 
     /** Completes normally when the stage has completed in any way. */
-    static CompletionStage<Void> logFailure(CompletionStage<Void> stage, String method, ReplicaId replica) {
+    public static CompletionStage<Void> logFailure(CompletionStage<Void> stage, String method, ReplicaId replica) {
         return stage.exceptionally(failure -> {
             LOG.warn("Worker's {} failed. replica={} cause={}", method, replica, Failures.rootCause(failure));
             return null;

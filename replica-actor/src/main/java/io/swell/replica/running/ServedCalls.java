@@ -1,0 +1,263 @@
+package io.swell.replica.running;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.replica.running.GuardedHandler.Outcome;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.ReplicaCommand.Abandon;
+import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallChain;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** The work of a replica that is called: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
+final class ServedCalls implements Work {
+
+    enum Signal implements ReplicaCommand.Local {
+        /** An answer that had to wait was sent. */
+        ANSWER_SENT,
+        HOLD_IS_OVER,
+        /** Follows the messages that had arrived when a long call of the handler returned. */
+        AFTER_LONG_CALL
+    }
+
+    private record RequestEnded(ActiveRequest request, Outcome outcome) implements ReplicaCommand.Local {}
+
+    private record StreamEnded(ActorRef<Void> actor) implements ReplicaCommand.Local {}
+
+    /** Callbacks for an abandoned request run on another thread if the replica's is blocked for so long. */
+    private static final Duration BLOCKED = Duration.ofMillis(50);
+
+    private final Site site;
+    private final ReplicaId replica;
+    private final ActorContext<ReplicaCommand> context;
+    private final TimerScheduler<ReplicaCommand> timers;
+    private final GuardedHandler handler;
+    private final Answers answers;
+    private final Fitness fitness;
+    private final Consumer<ReplicaNews> host;
+    private final ReplicaLog log;
+    private final RunningRequests requests;
+    private final BlockingCalls blockingCalls;
+    private final CallGraph graph;
+    private final SlotLine line = new SlotLine();
+    private final ReplicaMailbox.Link mailbox = new ReplicaMailbox.Link(this::onAbandonArrives);
+
+    private boolean isDraining;
+    private boolean hasReportedCycle;
+
+    ServedCalls(
+            Site site,
+            ActorContext<ReplicaCommand> context,
+            TimerScheduler<ReplicaCommand> timers,
+            GuardedHandler handler,
+            Answers answers,
+            Fitness fitness,
+            Consumer<ReplicaNews> host) {
+        this.site = site;
+        this.replica = site.replica();
+        this.context = context;
+        this.timers = timers;
+        this.handler = handler;
+        this.answers = answers;
+        this.fitness = fitness;
+        this.host = host;
+        this.log = new ReplicaLog(replica.toString());
+        this.requests = new RunningRequests(site.slots(), site.gauge(), site.abandoned());
+        this.blockingCalls = new BlockingCalls(
+                site.slots(),
+                () -> context.getSelf().tell(Signal.AFTER_LONG_CALL),
+                perCall -> host.accept(new ReplicaNews.Blocked(replica, handler.className(), perCall)));
+        this.graph = CallGraph.of(site.system());
+    }
+
+    @Override
+    public void begin() {
+        context.getSelf().tell(mailbox);
+    }
+
+    @Override
+    public boolean receive(ReplicaCommand message) {
+        if (message instanceof Execute execute) {
+            admit(execute);
+        } else if (message instanceof RequestEnded ended) {
+            end(ended.request(), ended.outcome());
+            useFreeSlots();
+        } else if (message instanceof Abandon order) {
+            if (!requests.abandon(order)) {
+                answers.doesNotHave(order);
+            }
+        } else if (message instanceof StreamEnded stream) {
+            requests.streamEnded(stream.actor()).forEach(request -> answers.streamsEnded(request.execute()));
+            useFreeSlots();
+        } else if (message instanceof DeclineSlot declined) {
+            line.decline(declined.handle());
+            useFreeSlots();
+        } else if (message == Signal.ANSWER_SENT) {
+            requests.answerSent();
+            useFreeSlots();
+        } else if (message == Signal.HOLD_IS_OVER) {
+            useFreeSlots();
+        } else if (message == Signal.AFTER_LONG_CALL) {
+            blockingCalls.markerArrived();
+        }
+        return true;
+    }
+
+    private void admit(Execute execute) {
+        if (requests.contains(execute)) {
+            log.duplicateIgnored(execute.requestId());
+            return;
+        }
+        if (requests.wasGivenUp(execute)) {
+            return; // its handle was told that it does not begin
+        }
+        long nowNanos = System.nanoTime();
+        CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
+        if (requests.hasUnsentAnswers() && answers.areTooMany()) {
+            answers.refuse(execute, false, false);
+        } else if (chain.spareSlots() > 0) {
+            admitInCycle(execute, chain, nowNanos);
+        } else if (line.admits(execute, requests.freeSlots(), nowNanos)) {
+            nowNanos = run(execute, nowNanos);
+        } else {
+            answers.refuse(execute, false, line.stands(execute));
+        }
+        offerSlots(nowNanos);
+    }
+
+    /** It does not wait in the line, since the requests that have the slots may wait for it. */
+    private void admitInCycle(Execute execute, CallChain chain, long nowNanos) {
+        if (requests.freeSlots() <= 0 && !hasReportedCycle) {
+            hasReportedCycle = true;
+            host.accept(new ReplicaNews.InCycle(replica, chain.cycle()));
+        }
+        line.decline(execute.replyTo());
+        if (requests.freeSlots() > -chain.spareSlots()) {
+            run(execute, nowNanos);
+        } else {
+            answers.refuse(execute, false, false);
+        }
+    }
+
+    /** Returns the time when the handler returned. */
+    private long run(Execute execute, long nowNanos) {
+        ActiveRequest request =
+                new ActiveRequest(execute, replica, graph, System::nanoTime, mailbox.arrivedNanos(nowNanos));
+        requests.begin(request);
+        blockingCalls.begins(request.begunNanos());
+        CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
+        long returnedNanos = System.nanoTime();
+        blockingCalls.returned(returnedNanos);
+        if (outcome.isDone()) {
+            end(request, outcome.join()); // a message to itself would cost as much as the rest
+        } else {
+            context.pipeToSelf(outcome, (ended, never) -> new RequestEnded(request, ended));
+        }
+        return returnedNanos;
+    }
+
+    private Object read(Execute execute) throws Exception {
+        Object request = answers.read(execute);
+        if (execute.request().encodedSize() > 0) {
+            blockingCalls.begins(System.nanoTime()); // decoding a large request may take long
+        }
+        return request;
+    }
+
+    private void end(ActiveRequest request, Outcome outcome) {
+        boolean streaming = keepsSlotForStreams(request, outcome);
+        if (!streaming && !requests.end(request)) {
+            return;
+        }
+        if (!isDraining) {
+            fitness.requestEnded(outcome.failure());
+        }
+        if (!streaming) {
+            line.ended(request.execute(), request.begunNanos());
+        }
+        request.answered();
+        if (!answers.answer(request.execute(), outcome, !isDraining && line.stands(request.execute()), streaming)) {
+            requests.answerWaits();
+        }
+    }
+
+    /** The streams in a response that no caller waits for are never read. */
+    private boolean keepsSlotForStreams(ActiveRequest request, Outcome outcome) {
+        Set<ActorRef<Void>> streams = ResponseStreams.of(outcome.value(), site.system());
+        if (streams.isEmpty() || request.isAbandoned() || !requests.stream(request, streams)) {
+            return false;
+        }
+        streams.forEach(actor -> context.watchWith(actor, new StreamEnded(actor)));
+        return true;
+    }
+
+    /** Runs on the sender's thread, which must not run user code. */
+    private void onAbandonArrives(Abandon order) {
+        requests.find(order).filter(request -> !request.isAnswered()).ifPresent(request -> {
+            request.markAbandoned();
+            ActorSystem<?> system = site.system();
+            system.scheduler()
+                    .scheduleOnce(
+                            BLOCKED,
+                            () -> requests.abandon(request, order),
+                            system.dispatchers().lookup(DispatcherSelector.blocking()));
+        });
+    }
+
+    private void useFreeSlots() {
+        if (!isDraining) {
+            offerSlots(System.nanoTime());
+        } else if (!requests.hasStreams() && site.abandoned().areTheOnlyRequests()) {
+            failAll("was replaced while it had the request, whose caller had given up");
+        }
+    }
+
+    private void offerSlots(long nowNanos) {
+        for (SlotLine.Offer offer : line.offers(requests.freeSlots(), nowNanos)) {
+            answers.offerSlot(offer.handle(), offer.othersWait());
+        }
+        if (line.holdsSlots() && !timers.isTimerActive(Signal.HOLD_IS_OVER)) {
+            timers.startSingleTimer(Signal.HOLD_IS_OVER, SlotLine.HOLD);
+        }
+    }
+
+    @Override
+    public void drain() {
+        isDraining = true;
+        timers.cancel(Signal.HOLD_IS_OVER);
+        useFreeSlots();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return requests.isEmpty();
+    }
+
+    @Override
+    public void drainTimedOut() {
+        failAll("did not finish it within graceful-shutdown-timeout, "
+                + site.gauge().gracefulShutdownTimeout().toMillis() + " ms");
+    }
+
+    @Override
+    public void abort(String why) {
+        failAll(why + " while it had the request");
+    }
+
+    private void failAll(String why) {
+        for (ActiveRequest request : requests.endAll()) {
+            log.requestGivenUp(request.requestId(), why);
+            answers.fail(request.execute(), HandlerFailed.REPLICA_STOPPED, "replica " + replica + " " + why, false);
+            request.abandon(); // runs callbacks, so that user code can stop its work
+        }
+    }
+}

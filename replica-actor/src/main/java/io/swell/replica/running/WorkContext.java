@@ -1,0 +1,172 @@
+package io.swell.replica.running;
+
+import io.swell.replica.RequestContext;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.trace.ParentRequest;
+import io.swell.shared.trace.Tracing;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A request or a job that has a slot. The calls that user code makes for it share its id, trace, deadline and cancellation. */
+public abstract class WorkContext extends ParentRequest implements RequestContext {
+
+    /** Longest remaining time, so that sums do not overflow. */
+    private static final Duration LONGEST = Duration.ofDays(10_000);
+
+    private final ReplicaId replica;
+    private final Tracing.Step step;
+    private final LongSupplier nanoTime;
+    private final long begunNanos;
+    private final long deadlineNanos;
+    private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
+
+    private volatile long givenUpNanos;
+    private volatile boolean isMarked;
+    private volatile boolean answered;
+
+    /** Cancels each call of the handler that has not ended; null until the first. */
+    private @Nullable Set<Runnable> calls;
+
+    /**
+     * Begins now.
+     *
+     * @param arrivedNanos since when the timeout counts
+     */
+    protected WorkContext(
+            ReplicaId replica, Tracing.Step step, LongSupplier nanoTime, long arrivedNanos, Duration timeout) {
+        this.replica = replica;
+        this.step = step;
+        this.nanoTime = nanoTime;
+        this.begunNanos = nanoTime.getAsLong();
+        this.deadlineNanos = begunNanos + Math.max(0, bounded(timeout).toNanos() - (begunNanos - arrivedNanos));
+        this.givenUpNanos = deadlineNanos;
+    }
+
+    private static Duration bounded(Duration remaining) {
+        if (remaining.isNegative()) {
+            return Duration.ZERO;
+        }
+        return remaining.compareTo(LONGEST) > 0 ? LONGEST : remaining;
+    }
+
+    public final long begunNanos() {
+        return begunNanos;
+    }
+
+    public final long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** When its caller gave up, or will do so. */
+    final long givenUpNanos() {
+        return givenUpNanos;
+    }
+
+    /** Lets {@link #isAbandoned} say so, and runs no user code. */
+    final void markAbandoned() {
+        isMarked = true;
+    }
+
+    /** Tells user code that nobody waits for the result any more. */
+    public final void abandon() {
+        if (!abandoned.isDone()) {
+            givenUpNanos = deadlineNanos - Math.max(0, deadlineNanos - nanoTime.getAsLong());
+            supersede();
+        }
+    }
+
+    /** As {@link #abandon}, but another attempt has answered. This one does not count as hung before its deadline. */
+    final void supersede() {
+        isMarked = true;
+        abandoned.complete(null);
+    }
+
+    /** User code has ended. */
+    public final void answered() {
+        answered = true;
+    }
+
+    @Override
+    public final boolean isAnswered() {
+        return answered;
+    }
+
+    /** Runs user code for this request. */
+    public final <T extends @Nullable Object> T run(Callable<T> work) throws Exception {
+        return asParentOf(() -> step.within(work));
+    }
+
+    @Override
+    public void adopt(CompletionStage<?> call, Runnable cancel) {
+        Set<Runnable> open = calls();
+        open.add(cancel);
+        call.whenComplete((response, failure) -> open.remove(cancel));
+        if (isAbandoned()) {
+            cancel.run();
+        }
+    }
+
+    private synchronized Set<Runnable> calls() {
+        if (calls == null) {
+            Set<Runnable> open = ConcurrentHashMap.newKeySet();
+            onAbandoned(() -> open.forEach(Runnable::run));
+            calls = open;
+        }
+        return calls;
+    }
+
+    @Override
+    public ReplicaId replica() {
+        return replica;
+    }
+
+    /** Its part of its trace. */
+    public final Tracing.Step step() {
+        return step;
+    }
+
+    @Override
+    public String requestId() {
+        return step.context().requestId();
+    }
+
+    @Override
+    public <T extends @Nullable Object> T within(Supplier<T> work) {
+        try {
+            return run(work::get);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("a supplier throws no other exception", e);
+        }
+    }
+
+    @Override
+    public Duration remaining() {
+        return Duration.ofNanos(Math.max(0, deadlineNanos - nanoTime.getAsLong()));
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return isMarked || (!answered && nanoTime.getAsLong() - deadlineNanos >= 0);
+    }
+
+    @Override
+    public void onAbandoned(Runnable callback) {
+        CompletionStage<Void> left = abandoned;
+        left.thenRun(() -> {
+            try {
+                callback.run();
+            } catch (Throwable e) {
+                new ReplicaLog(replica.toString()).abandonedCallbackFailed(requestId(), e);
+            }
+        });
+    }
+}
