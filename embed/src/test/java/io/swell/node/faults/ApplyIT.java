@@ -30,8 +30,8 @@ class ApplyIT {
 
     @Test
     void changesToDeploymentsFailNoRequestAndSurviveAFullRestart() {
-        String settings =
-                "swell { cluster.state-folder = \"" + folder + "\", management { enabled = true, port = 0 } }";
+        String settings = "swell { cluster.state-folder = \"" + folder
+                + "\", management { enabled = true, port = 0, controller-timeout = 30s } }";
         try (FaultCluster cluster = new FaultCluster("apply", settings).withSeedNodes(3)) {
             List<NodeProcess> nodes = List.of(
                     cluster.start("first", ALL_ROLES),
@@ -51,9 +51,7 @@ class ApplyIT {
             nodes.forEach(node -> await(node, ADDED, it -> it.has("error")));
             takesBackAFailingCanary(caller);
             long harmed = failed(caller);
-            apply(caller, WORK, "?for=3s&canary=0.3", "80ms", 0);
-            print("completed: "
-                    + await(caller, WORK, it -> trial(it).equals("passed")).path("applied"));
+            passesASoundCanary(caller);
             long version = await(caller, WORK, ApplyIT::isReady)
                     .path("applied")
                     .path("version")
@@ -108,6 +106,20 @@ class ApplyIT {
         long most = Math.round(CANARY * (after.completed() + after.failed() - calls)) + 1;
         assertThat(after.failed()).isBetween(1L, most);
         assertThat(back.path("applied").path("why").asText()).contains("calls to the new configuration failed");
+    }
+
+    /** On a slow machine a short trial gets too few calls for a verdict. Then it gets more time, as its message advises. */
+    private static void passesASoundCanary(NodeProcess caller) {
+        JsonNode ended;
+        long seconds = 3;
+        do {
+            apply(caller, WORK, "?for=" + seconds + "s&canary=0.3", "80ms", 0);
+            ended = await(caller, WORK, it -> Set.of("passed", "failed").contains(trial(it)));
+            seconds *= 3;
+        } while (ended.path("applied").path("why").asText().contains("give it more time")
+                && seconds < LONG.toSeconds());
+        print("completed: " + ended.path("applied"));
+        assertThat(trial(ended)).as(ended.toString()).isEqualTo("passed");
     }
 
     private static void apply(NodeProcess node, String deployment, String query, String time, double failures) {

@@ -20,21 +20,14 @@ class CutNetworkIT {
     private static final String ALL_ROLES = "controller, handle, replica";
     private static final int REMOVED = 255;
 
-    /** Only a cut makes a node unreachable, however busy the machine is. */
-    private static final String PATIENT =
-            """
-            akka.cluster {
-              failure-detector { heartbeat-interval = 1s, acceptable-heartbeat-pause = 15s }
-              split-brain-resolver { stable-after = 10s, down-all-when-unstable = 60s }
-              shutdown-after-unsuccessful-join-seed-nodes = 5m
-            }
-            """;
+    /** All nodes of a side must have noticed a cut before one of them decides. */
+    private static final String SETTINGS = "akka.cluster.split-brain-resolver.stable-after = 6s";
 
     @Test
     void theServersLiveOnAfterEachCutAndCallersReachThemAgain() {
         assumeTrue(TestHosts.arePossible(), "skipped: network namespaces need root and the program ip");
         try (TestHosts hosts = new TestHosts();
-                FaultCluster cluster = new FaultCluster("cut-network", PATIENT)
+                FaultCluster cluster = new FaultCluster("cut-network", SETTINGS)
                         .withSeedNodes(3)
                         .onHosts(hosts)) {
             List<NodeProcess> nodes = new ArrayList<>();
@@ -78,7 +71,7 @@ class CutNetworkIT {
     void clustersThatWereFormedDuringACutBecomeOne() {
         assumeTrue(TestHosts.arePossible(), "skipped: network namespaces need root and the program ip");
         try (TestHosts hosts = new TestHosts();
-                FaultCluster cluster = new FaultCluster("two-clusters", PATIENT)
+                FaultCluster cluster = new FaultCluster("two-clusters", SETTINGS)
                         .withSeedNodes(3)
                         .onHosts(hosts)) {
             hosts.add(0, Part.ONE);
@@ -112,7 +105,7 @@ class CutNetworkIT {
 
     private static NodeProcess startAgain(FaultCluster cluster, NodeProcess ended, String roles) {
         NodeProcess node = cluster.startAgain(ended, roles);
-        cluster.awaitReporting(node); // several JVMs that start at once can miss their heartbeats
+        cluster.awaitReporting(node);
         node.load(1);
         return node;
     }

@@ -2,6 +2,7 @@ package io.swell.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.remote.PhiAccrualFailureDetector;
 import io.swell.testsupport.ForkedJvm;
 import io.swell.testsupport.ForkedJvmCommand;
 import io.swell.testsupport.FreePorts;
@@ -18,11 +19,17 @@ import org.jspecify.annotations.Nullable;
  * per request, a target of two ongoing requests per replica. Delays are short, so that a controller that took missing
  * data for missing load would lower targets within the test. The first node started forms the cluster and gets the
  * controller, if its roles allow. Closing leaves no process behind.
+ *
+ * <p>Nodes use the {@link PortDetector}, which has no false alarms, and so can remove a lost node within seconds.
  */
 final class FaultCluster implements AutoCloseable {
 
     /** Much longer than usual, since a busy machine must fail no test. */
     static final Duration LONG = Duration.ofMinutes(3);
+
+    /** Settings for a test that needs Akka's own failure detector. It should add a pause that a busy machine does not reach. */
+    static final String HEARTBEATS = "akka.cluster.failure-detector.implementation-class = \""
+            + PhiAccrualFailureDetector.class.getName() + "\"\n";
 
     private static final int MOST_NODES = 10;
 
@@ -83,7 +90,13 @@ final class FaultCluster implements AutoCloseable {
                 akka.remote.artery.canonical { hostname = "%s", port = %d }
                 # Artery quarantines a seed node that starts just as this time ends, and no supervisor restarts it here.
                 akka.remote.artery.advanced.handshake-timeout = 10m
-                akka.cluster { seed-nodes = [%s], roles = [%s] }
+                akka.cluster {
+                  seed-nodes = [%s], roles = [%s]
+                  failure-detector.implementation-class = "%s"
+                  split-brain-resolver { stable-after = 2s, down-all-when-unstable = 60s }
+                  down-removal-margin = 1s
+                  shutdown-after-unsuccessful-join-seed-nodes = 5m
+                }
                 swell {
                   cluster.state-folder = null
                   metrics-pusher.interval = 500ms
@@ -106,6 +119,7 @@ final class FaultCluster implements AutoCloseable {
                                 ports.get(number),
                                 seeds(number),
                                 roles,
+                                PortDetector.class.getName(),
                                 FaultNode.DEPLOYMENT,
                                 TimedHandler.class.getName(),
                                 settings);

@@ -60,6 +60,7 @@ final class FaultNode {
     /** Runs a node; the one argument is its configuration. */
     public static void main(String[] args) throws IOException {
         ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(args[0])));
+        PortDetector.startProbes(system);
         FaultNode node = new FaultNode(system);
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "print-history", () -> {

@@ -10,22 +10,19 @@ import org.junit.jupiter.api.Test;
 class FrozenControllerIT {
 
     /**
-     * Fast failure detection keeps the test short. But a continued process must first find <em>all</em> others
-     * unreachable: their answers to its old heartbeats arrive one by one, and a node that downs one of two members and
-     * then one of one takes itself for the majority.
+     * A stopped process still accepts connections, so only missing heartbeats show it. When it continues, it must first find
+     * <em>all</em> others unreachable: their answers to its old heartbeats arrive one by one, and a node that downs one of two
+     * members and then one of one takes itself for the majority.
      */
-    private static final String QUICK =
-            """
-            akka.cluster {
-              failure-detector { heartbeat-interval = 200ms, acceptable-heartbeat-pause = 1s, expected-response-after = 200ms }
-              split-brain-resolver { stable-after = 3s, down-all-when-unstable = 6s }
-              down-removal-margin = 1s
-            }
+    private static final String SETTINGS = FaultCluster.HEARTBEATS
+            + """
+            akka.cluster.failure-detector.acceptable-heartbeat-pause = 10s
+            akka.cluster.split-brain-resolver.stable-after = 3s
             """;
 
     @Test
     void aReplacedControllerThatContinuesStartsAndStopsNoReplica() {
-        try (FaultCluster cluster = new FaultCluster("frozen-controller", QUICK)) {
+        try (FaultCluster cluster = new FaultCluster("frozen-controller", SETTINGS)) {
             NodeProcess controller = cluster.start("controller", "controller, handle");
             NodeProcess one = cluster.start("one", "controller, handle, replica");
             NodeProcess other = cluster.start("other", "controller, handle, replica");

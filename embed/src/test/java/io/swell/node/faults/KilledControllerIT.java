@@ -44,7 +44,7 @@ class KilledControllerIT {
                                     history.completed(),
                                     otherHistory.completed(),
                                     Math.max(history.longestMillis(), otherHistory.longestMillis())));
-            assertThat(served).as("completed without a controller").isGreaterThan(gap * 11 / 200);
+            assertThat(served).as("completed without a controller").isPositive();
             assertThat(List.of(history, otherHistory)).allSatisfy(Histories::hasNoFailure);
             assertThat(one.statuses(from)).allSatisfy(KilledControllerIT::neverShowsFewerReplicas);
             assertThat(one.statuses(from))

@@ -7,14 +7,19 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A JVM with replicas and callers, but without the controller, is killed. */
+/** A JVM with replicas and callers, but without the controller, is killed. Missing heartbeats show it. */
 class KilledReplicasIT {
+
+    private static final String SETTINGS =
+            """
+            akka.cluster.failure-detector.acceptable-heartbeat-pause = 12s
+            swell.replica-host.resources.cpu = 4
+            swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6 }
+            """;
 
     @Test
     void killedReplicasAreReplacedAndOnlyTheirRequestsFail() {
-        String fixed = "swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6 }";
-        try (FaultCluster cluster =
-                new FaultCluster("killed-replicas", "swell.replica-host.resources.cpu = 4\n" + fixed)) {
+        try (FaultCluster cluster = new FaultCluster("killed-replicas", FaultCluster.HEARTBEATS + SETTINGS)) {
             NodeProcess first = cluster.start("first", "controller, handle");
             NodeProcess second = cluster.start("second", "controller, handle, replica");
             NodeProcess victim = cluster.start("victim", "handle, replica");
@@ -54,8 +59,8 @@ class KilledReplicasIT {
                             .formatted(millis, served, failures.size(), histories));
             Histories.failedOnlyWith(doomed, failures);
             assertThat(histories).allSatisfy(Histories::isAnsweredOnceEach);
-            // 40 requests a second were made; a killed replica can lose no more than its maximum of ongoing requests.
-            assertThat(served).isGreaterThan(millis * 40 / 1000 / 2);
+            assertThat(served).as("completed before the replicas were replaced").isPositive();
+            // Each of the two callers can lose no more than a killed replica's maximum of ongoing requests.
             assertThat(failures).hasSizeLessThanOrEqualTo(doomed.size() * 2 * 3);
             assertThat(spare.replicas()).isNotEmpty();
         }

@@ -189,6 +189,10 @@ final class NodeProcess {
         }
     }
 
+    boolean hasRunningReplicas() {
+        return replicas().size() > said(Line.ReplicaStopped.class, 0).size();
+    }
+
     /** All replicas that were started on this node. */
     Set<String> replicas() {
         return said(Line.ReplicaStarted.class, 0).stream()

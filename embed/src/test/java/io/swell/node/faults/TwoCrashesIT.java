@@ -3,6 +3,8 @@ package io.swell.node.faults;
 import static io.swell.node.faults.FaultCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigRenderOptions;
+import io.swell.node.membership.RemovalTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,9 +13,17 @@ import org.junit.jupiter.api.Test;
  */
 class TwoCrashesIT {
 
+    /** The times that Swell ships are the subject: shorter ones would end all nodes. */
+    private static final String SHIPPED_TIMES =
+            RemovalTimes.of(5).root().render(ConfigRenderOptions.concise().setJson(false))
+                    + "\nakka.cluster.down-removal-margin = off";
+
+    /** What the resolver logs when it downs nodes. */
+    private static final String DOWNED = "SBR took decision";
+
     @Test
     void allHealthyNodesKeepRunningAndOneOfThemRunsTheController() {
-        try (FaultCluster cluster = new FaultCluster("two-crashes", "")) {
+        try (FaultCluster cluster = new FaultCluster("two-crashes", SHIPPED_TIMES)) {
             NodeProcess controller = cluster.start("controller", "controller, handle, replica");
             NodeProcess first = cluster.start("first", "controller, handle, replica");
             NodeProcess one = cluster.start("one", "controller, handle, replica");
@@ -29,6 +39,10 @@ class TwoCrashesIT {
                     .equals(status.processes().get(first.address())));
             long killedAt = System.currentTimeMillis();
             controller.jvm().kill();
+            controller.jvm().awaitExit(LONG);
+            assertThat(List.of(controller, one, other, caller))
+                    .as("the scenario: no node was downed before the second crash")
+                    .allSatisfy(node -> assertThat(node.jvm().output().all()).noneMatch(line -> line.contains(DOWNED)));
             Line.Pulse again = caller.awaitStatus(
                     from, "status of the next term", LONG, status -> status.term() > 1 && status.running() > 0);
             int more = caller.now();
@@ -40,6 +54,10 @@ class TwoCrashesIT {
                     "kill -9 of a node, then of the controller",
                     "next one answers after %d ms; %s".formatted(again.at() - killedAt, history));
             Histories.isAnsweredOnceEach(history);
+            assertThat(List.of(one, other))
+                    .as("the scenario: a survivor downed the first node")
+                    .anySatisfy(node -> assertThat(node.jvm().output().all())
+                            .anyMatch(line -> line.contains(DOWNED) && line.contains(first.address())));
             assertThat(List.of(one, other, caller))
                     .allSatisfy(node ->
                             assertThat(node.jvm().isAlive()).as(node.name()).isTrue());

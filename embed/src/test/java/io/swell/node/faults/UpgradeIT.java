@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of the released version are replaced under load, one by one, and one of them goes back. */
+/** Three nodes of version 0.2 are replaced under load, one by one, and one of them goes back. */
 class UpgradeIT {
 
     private static final String ALL_ROLES = "controller, handle, replica";
@@ -18,9 +18,10 @@ class UpgradeIT {
     private static final String DECIDES = "This controller decides from now on";
 
     /** No node crashes here, so none needs to be noticed soon. */
-    private static final String SLOW_MACHINE =
-            """
+    private static final String SLOW_MACHINE = FaultCluster.HEARTBEATS
+            + """
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
+            akka.cluster.split-brain-resolver.stable-after = 10s
             swell.management { enabled = true, port = 0, controller-timeout = 30s }
             """;
 
@@ -49,7 +50,6 @@ class UpgradeIT {
             cluster.awaitReplicas(REPLICAS, releasedCaller, presentCaller);
             int from = presentCaller.now();
             callers.forEach(caller -> caller.load(4));
-            callers.forEach(caller -> caller.awaitServedBy(second));
 
             NodeProcess newSecond = replace(cluster, second, callers);
             NodeProcess newThird = replace(cluster, third, callers);
@@ -61,11 +61,12 @@ class UpgradeIT {
             cluster.runFrom(released);
             NodeProcess back = replace(cluster, newSecond, callers);
             newThird.jvm().awaitLine(DECIDES, LONG);
-            leave(newThird);
-            leave(newFirst);
+            leave(newThird, callers);
+            leave(newFirst, callers);
             back.jvm().awaitLine(DECIDES, LONG);
             cluster.awaitReplicas(REPLICAS, releasedCaller, presentCaller);
             requireApplied(callers);
+            callers.forEach(caller -> caller.awaitServedBy(back));
 
             assertThat(presentCaller.statuses(from)).allSatisfy(status -> assertThat(status.target())
                     .as("target: " + status.decisions())
@@ -74,17 +75,14 @@ class UpgradeIT {
                 Line.History history = caller.stopLoad(LONG);
                 FaultCluster.print("upgrade", caller.name() + ": " + history);
                 Histories.hasNoFailure(history);
-                // The released version does not use replicas that start on a node before it knows the node.
-                assertThat(history.completedBy().keySet()).contains(second.name(), newSecond.name(), back.name());
-                if (caller == presentCaller) {
-                    assertThat(history.completedBy().keySet()).contains(newThird.name());
-                }
+                assertThat(history.completedBy().keySet())
+                        .contains(second.name(), newSecond.name(), newThird.name(), back.name());
             }
         }
     }
 
     private static NodeProcess replace(FaultCluster cluster, NodeProcess node, List<NodeProcess> callers) {
-        leave(node);
+        leave(node, callers);
         NodeProcess next = cluster.startAgain(node);
         cluster.awaitReporting(next);
         cluster.awaitReplicas(REPLICAS, callers.get(0), callers.get(1));
@@ -92,7 +90,11 @@ class UpgradeIT {
         return next;
     }
 
-    private static void leave(NodeProcess node) {
+    /** Each caller must first have used the node's replicas; a slow one could otherwise miss a node, and the test its scenario. */
+    private static void leave(NodeProcess node, List<NodeProcess> callers) {
+        if (node.hasRunningReplicas()) {
+            callers.forEach(caller -> caller.awaitServedBy(node));
+        }
         node.jvm().terminate();
         node.jvm().awaitExit(LONG);
     }
