@@ -64,6 +64,12 @@
     <skipITs>${skipTests}</skipITs>
     <spotless.check.skip>${skipTests}</spotless.check.skip>
     <maven.test.skip>${skipTests}</maven.test.skip>
+    <!-- The list in .mvn/tests that selects the tests, and the one for the build for Pekko. See the profiles full and release. -->
+    <tests>quick</tests>
+    <pekko.tests>pekko</pekko.tests>
+    <test.list>${maven.multiModuleProjectDirectory}/.mvn/tests/${tests}.txt</test.list>
+    <!-- Many tests wait for timers of a cluster. With more forks, clusters on a small machine starve each other. -->
+    <forkCount>2</forkCount>
     <!-- Tests end before the optimizing compiler pays off, and it would take processors from them. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
@@ -224,19 +230,6 @@
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -245,6 +238,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <includesFile>${test.list}</includesFile>
+          <excludes><exclude>**/*IT, **/*$*</exclude></excludes>
           <trimStackTrace>false</trimStackTrace>
           <!-- Akka's timeouts of 3 to 10 s are too short on a busy machine. Only failing tests wait this long. -->
           <systemPropertyVariables>
@@ -256,6 +251,24 @@
             <akka.actor.testkit.typed.system-shutdown-default>30s</akka.actor.testkit.typed.system-shutdown-default>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>3.6.1</version>
+        <configuration>
+          <includesFile>${test.list}</includesFile>
+          <excludes><exclude>**/*Test, **/*$*</exclude></excludes>
+          <trimStackTrace>false</trimStackTrace>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -364,6 +377,21 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- What CI runs: all tests with Akka, and with Pekko those that can differ. -->
+      <id>full</id>
+      <properties>
+        <tests>all</tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Before a release, and when membership or Pekko's version changes: all tests with both. -->
+      <id>release</id>
+      <properties>
+        <tests>all</tests>
+        <pekko.tests>all</pekko.tests>
+      </properties>
     </profile>
     <profile>
       <id>coverage</id>
