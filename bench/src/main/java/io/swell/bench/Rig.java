@@ -59,9 +59,10 @@ public final class Rig implements AutoCloseable {
     /** Like {@link Site#pause}, but also waits until the sink has received all messages. */
     public void pause() {
         site.pause();
+        long sent = sender.ask("traffic").get("toSink").asLong();
         await(
-                "the sink to receive all messages",
-                () -> idle.ask("taken").get("messages").asLong() == 0);
+                "the sink to receive all " + sent + " messages",
+                () -> idle.ask("taken").get("allMessages").asLong() >= sent);
     }
 
     /** Waits until the JVMs hardly compile code any more, at most for {@code limit}. The load continues. */

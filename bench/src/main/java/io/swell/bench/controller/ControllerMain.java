@@ -172,7 +172,7 @@ public final class ControllerMain {
         sink.tell(new NaiveSink.Take(arguments.path("forget").asBoolean(), answer));
         NaiveSink.Taken taken = answer.join();
         return Map.of(
-                "messages", taken.messages(),
+                "allMessages", taken.allMessages(),
                 "entries", taken.entries(),
                 "ongoing", taken.ongoing(),
                 "ageMillisP50", taken.ageNanos().getValueAtPercentile(50) / 1e6,

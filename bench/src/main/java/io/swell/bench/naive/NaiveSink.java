@@ -26,10 +26,11 @@ public final class NaiveSink {
     /**
      * Answer to {@link Take}.
      *
+     * @param allMessages since the sink started
      * @param ongoing present ongoing requests of all deployments
      * @param ageNanos time from reading the load until it was added to the sums
      */
-    public record Taken(long messages, long entries, long ongoing, Histogram ageNanos) {}
+    public record Taken(long allMessages, long entries, long ongoing, Histogram ageNanos) {}
 
     private final Map<String, Map<String, Integer>> handles = new HashMap<>();
     private final Map<String, Map<Long, Integer>> handlesByProcess = new HashMap<>();
@@ -94,7 +95,6 @@ public final class NaiveSink {
     private Behavior<WireMessage> take(Take take) {
         long ongoing = deployments.values().stream().mapToLong(sum -> sum[0]).sum();
         take.answer().complete(new Taken(messages, entries, ongoing, ageNanos));
-        messages = 0;
         entries = 0;
         ageNanos = new Histogram(3);
         if (take.forget()) {

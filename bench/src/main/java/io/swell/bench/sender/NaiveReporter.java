@@ -38,6 +38,7 @@ final class NaiveReporter {
         }
         messages.forEach(sink::tell);
         traffic.messages.add(messages.size());
+        traffic.toSink.add(messages.size());
         traffic.entries.add(way == Way.PER_HANDLE ? messages.size() : handles.count());
         return messages;
     }

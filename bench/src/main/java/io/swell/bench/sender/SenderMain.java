@@ -44,6 +44,12 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 public final class SenderMain {
 
+    /**
+     * Artery drops messages when its queue is full. The default of 3,072 holds 0.2 s of one message per handle, and here all
+     * processes share one queue; this holds 8 s.
+     */
+    private static final String LONG_QUEUE = "akka.remote.artery.advanced.outbound-message-queue-size = 131072\n";
+
     private final ActorSystem<Void> system;
     private final SwellSettings settings;
     private final ActorRef<ControllerCommand> controller;
@@ -61,7 +67,7 @@ public final class SenderMain {
     private int handlesPerProcess;
 
     private SenderMain(int port, int controllerPort, int sinkPort) {
-        var config = BenchNode.config(port, controllerPort, "emulator", BenchNode.QUIET);
+        var config = BenchNode.config(port, controllerPort, "emulator", BenchNode.QUIET + LONG_QUEUE);
         this.system = ActorSystem.create(Behaviors.empty(), NodeMain.SYSTEM_NAME, config);
         this.settings = SwellSettings.fromConfig(config);
         this.controller = ControllerSingleton.init(system, settings);

@@ -17,6 +17,9 @@ final class Traffic {
     final LongAdder acknowledged = new LongAdder();
     final LongAdder snapshotsAsked = new LongAdder();
 
+    /** Those of the messages that went to the sink. */
+    final LongAdder toSink = new LongAdder();
+
     /** Reports that were due while the one before was in flight. */
     final LongAdder coalesced = new LongAdder();
 
@@ -41,6 +44,7 @@ final class Traffic {
     Map<String, Object> take() {
         Map<String, Object> taken = new HashMap<>();
         taken.put("messages", messages.sum());
+        taken.put("toSink", toSink.sum());
         taken.put("entries", entries.sum());
         taken.put("acknowledged", acknowledged.sum());
         taken.put("snapshotsAsked", snapshotsAsked.sum());
