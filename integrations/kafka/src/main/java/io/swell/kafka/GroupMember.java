@@ -1,140 +1,290 @@
 package io.swell.kafka;
 
+import io.swell.shared.input.Failures;
 import io.swell.shared.input.LoggedFailure;
+import io.swell.worker.QueueListener;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RecordDeserializationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread of a consumer. It keeps polling while jobs run, so that a long job does not cost its place in the group. */
+/**
+ * One consumer and its thread. It keeps polling while jobs run, so that a long job does not cost its place in the group. Only a
+ * member can commit, so each commit also renews the lease under which records begin. After an unexpected failure it leaves the
+ * group: its position may then be ahead of the records that it has passed on.
+ */
 final class GroupMember<K, V> implements ConsumerRebalanceListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
+    /** While a partition is paused, since a poll does not end when that needs records again. */
+    private static final Duration SHORT_POLL = Duration.ofMillis(10);
+
+    /** A crash repeats the records of about this time. */
+    private static final long COMMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final int RENEWALS_PER_LEASE = 4;
+
+    private final ConsumerSettings settings;
     private final KafkaConsumer<K, V> consumer;
     private final FetchedRecords<K, V> records;
+    private final QueueListener<ConsumerRecord<K, V>> listener;
+    private final Duration lease;
     private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
-    private boolean isClosing;
+    private long checkedNanos = System.nanoTime();
+    private long renewedNanos = checkedNanos;
 
-    private GroupMember(KafkaConsumer<K, V> consumer, FetchedRecords<K, V> records) {
-        this.consumer = consumer;
+    /** Since when it waits for an assignment; empty while it has one. */
+    private OptionalLong joiningNanos = OptionalLong.of(checkedNanos);
+
+    private boolean isClosing;
+    private volatile @Nullable Throwable failure;
+
+    /** @param failure of the member before this one; it counts until this one works */
+    GroupMember(
+            ConsumerSettings settings,
+            FetchedRecords<K, V> records,
+            QueueListener<ConsumerRecord<K, V>> listener,
+            @Nullable Throwable failure) {
+        this.settings = settings;
         this.records = records;
+        this.listener = listener;
+        this.failure = failure;
+        this.lease = settings.lease();
+        this.consumer = new KafkaConsumer<>(settings.forConsumer());
     }
 
-    static <K, V> GroupMember<K, V> start(
-            KafkaConsumer<K, V> consumer, List<String> topics, FetchedRecords<K, V> records) {
-        GroupMember<K, V> member = new GroupMember<>(consumer, records);
-        consumer.subscribe(topics, member);
-        Thread thread = new Thread(member::run, "swell-kafka-consumer");
+    void start() {
+        Thread thread = new Thread(this::run, "swell-kafka-consumer");
         thread.setDaemon(true);
         thread.start();
-        return member;
+    }
+
+    /** Why it gets no records, or null. */
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    boolean hasLeft() {
+        return left.isDone();
+    }
+
+    void awaitLeft() {
+        left.join();
     }
 
     private void run() {
-        boolean hasWarned = false;
         try (consumer) {
+            consume();
+        } catch (RuntimeException e) {
+            LOG.warn("Cannot close a consumer. group={} cause={}", settings.group(), Failures.rootCause(e));
+        } finally {
+            try {
+                onPartitionsLost(records.partitions());
+            } finally {
+                left.complete(null);
+            }
+        }
+    }
+
+    private void consume() {
+        try {
+            consumer.subscribe(settings.topics(), this);
             while (!records.isOver()) {
-                try {
-                    fetch();
-                    commit(consumer.assignment());
-                    hasWarned = false;
-                } catch (WakeupException e) {
-                    break; // from onPartitionsRevoked
-                } catch (RuntimeException e) {
-                    if (!hasWarned) {
-                        LOG.warn("Cannot fetch records or commit offsets; trying again.", LoggedFailure.of(e));
-                    }
-                    hasWarned = true;
-                    LockSupport.parkNanos(AFTER_FAILURE.toNanos());
+                fetch();
+                long now = System.nanoTime();
+                if (records.endBackoffs(now)) {
+                    listener.jobsAvailable();
+                }
+                if (now - checkedNanos >= COMMIT_NANOS || !records.hasLease(now)) {
+                    checkedNanos = now;
+                    notePositions();
+                    commit();
+                    checkJoining(now);
                 }
             }
-            isClosing = true;
+            commit(); // closing does not commit during a rebalance
+        } catch (WakeupException e) {
+            // from onPartitionsRevoked
+        } catch (Throwable e) { // also an Error of a deserializer
+            failure = e;
+            LOG.warn("The consumer failed; a new one follows. group={}", settings.group(), LoggedFailure.of(e));
         } finally {
-            left.complete(null);
+            isClosing = true;
         }
     }
 
-    /** A partition is paused while it has records, which limits them to {@code max.poll.records} each. */
-    private void fetch() {
-        consumer.resume(consumer.paused());
-        consumer.pause(records.firstOffsets().keySet());
-        consumer.poll(POLL).forEach(records::add);
-    }
-
-    /** Without unfinished records the position is committed: it is also past the markers of transactions, which would stay as lag. */
-    private void commit(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Long> unfinished = records.firstOffsets();
-        Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            Optional.ofNullable(unfinished.get(partition))
-                    .or(() -> position(partition))
-                    .map(OffsetAndMetadata::new)
-                    .filter(offset -> !offset.equals(committed.get(partition)))
-                    .ifPresent(offset -> changed.put(partition, offset));
-        }
-        if (!changed.isEmpty()) {
-            consumer.commitSync(changed, COMMIT_TIMEOUT);
-            committed.putAll(changed);
-        }
-    }
-
-    private Optional<Long> position(TopicPartition partition) {
+    private void fetch() throws InterruptedException {
+        boolean pausesAny = pauseFullPartitions();
         try {
-            return Optional.of(consumer.position(partition, Duration.ZERO));
-        } catch (TimeoutException e) {
-            return Optional.empty(); // nothing has been fetched yet
+            ConsumerRecords<K, V> fetched = consumer.poll(pausesAny ? SHORT_POLL : POLL);
+            for (TopicPartition partition : fetched.partitions()) {
+                if (records.add(partition, fetched.records(partition))) {
+                    listener.jobsAvailable();
+                }
+            }
+        } catch (RecordDeserializationException e) {
+            if (records.unreadable(e.topicPartition(), e.offset(), e, System.nanoTime())) {
+                consumer.seek(e.topicPartition(), e.offset() + 1);
+            }
         }
     }
 
-    /** The rebalance waits for running jobs, or the next owner would run them again. */
+    /**
+     * A fetch without a paused partition may wait {@code fetch.max.wait.ms} for the others, and holds up the next fetch from that
+     * broker. So quick jobs get a moment to make room before the first partition is paused.
+     */
+    private boolean pauseFullPartitions() throws InterruptedException {
+        Set<TopicPartition> paused = consumer.paused();
+        Set<TopicPartition> full = records.full();
+        boolean areAllFull = full.size() == consumer.assignment().size();
+        if (!full.isEmpty() && (areAllFull || paused.isEmpty())) {
+            records.awaitRoom(full.size(), (areAllFull ? POLL : SHORT_POLL).toMillis());
+            full = records.full();
+        }
+        if (!full.equals(paused)) {
+            consumer.resume(paused);
+            consumer.pause(full);
+        }
+        return !full.isEmpty();
+    }
+
+    private void notePositions() {
+        for (TopicPartition partition : consumer.assignment()) {
+            try {
+                records.fetchedUpTo(partition, consumer.position(partition, Duration.ZERO));
+            } catch (TimeoutException e) {
+                // not known yet
+            }
+        }
+    }
+
+    /** Commits the offsets that have changed, or any one if the lease is due. */
+    private void commit() {
+        long now = System.nanoTime();
+        boolean hadLease = records.hasLease(now);
+        Map<TopicPartition, OffsetAndMetadata> offsets = records.offsets(now);
+        try {
+            Map<TopicPartition, OffsetAndMetadata> changed = changed(offsets);
+            if (changed.isEmpty() && (!hadLease || now - renewedNanos >= lease.toNanos() / RENEWALS_PER_LEASE)) {
+                offsets.keySet().stream().limit(1).forEach(any -> changed.put(any, committed.get(any)));
+            }
+            if (changed.isEmpty()) {
+                return;
+            }
+            consumer.commitSync(changed, lease);
+            committed.putAll(changed);
+            renewedNanos = now;
+            records.leaseUntil(now + lease.toNanos());
+            if (!isClosing) {
+                failure = null;
+                listener.jobsAvailable();
+            }
+        } catch (RebalanceInProgressException e) {
+            // the next commit includes these offsets
+        } catch (CommitFailedException e) {
+            records.endLease(); // the next poll reports the partitions as lost
+        } catch (RetriableException e) {
+            if (failure == null) {
+                failure = new KafkaException("the broker does not confirm commits of group " + settings.group());
+            }
+        }
+    }
+
+    /** The note on a stuck record stays until the record is done, also if it is from the partition's last owner. */
+    private Map<TopicPartition, OffsetAndMetadata> changed(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        Set<TopicPartition> unknown = new HashSet<>(offsets.keySet());
+        unknown.removeAll(committed.keySet());
+        if (!unknown.isEmpty()) {
+            committed.putAll(consumer.committed(unknown, lease)); // null where there is none
+        }
+        Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>(offsets);
+        changed.entrySet().removeIf(entry -> {
+            OffsetAndMetadata now = entry.getValue();
+            OffsetAndMetadata before = committed.get(entry.getKey());
+            return before != null
+                    && before.offset() == now.offset()
+                    && (now.metadata().isEmpty() || now.metadata().equals(before.metadata()));
+        });
+        return changed;
+    }
+
+    /** A consumer that reaches no broker only logs that. A rebalance takes at most {@code max.poll.interval.ms}. */
+    private void checkJoining(long nowNanos) {
+        if (joiningNanos.isEmpty()) {
+            if (consumer.assignment().isEmpty()) {
+                failure = null;
+            }
+        } else if (failure == null
+                && nowNanos - joiningNanos.getAsLong()
+                        > settings.maxPollInterval().toNanos()) {
+            failure = new KafkaException("cannot join group " + settings.group() + " within max.poll.interval.ms");
+        }
+    }
+
+    /** The rebalance waits for running jobs, or the next owner would run them again. They are interrupted before the group gives up. */
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+        Duration limit = settings.rebalanceWait();
         try {
-            records.finish(partitions);
-            commit(partitions);
+            records.finish(partitions, limit.toNanos());
+            commit();
+            if (drop(partitions)) {
+                Thread.sleep(Math.min(1_000, limit.dividedBy(20).toMillis())); // for the interrupted jobs to end
+            }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (KafkaException e) {
-            LOG.warn("Cannot commit offsets before a rebalance; some records will run again.", LoggedFailure.of(e));
+            throw new InterruptException(e);
         }
+        joiningNanos = OptionalLong.of(System.nanoTime());
         if (!isClosing && records.isOver()) {
-            // Ends the poll before it joins again: leaving after that would be a second rebalance. The records are
-            // kept, since closing
-            // may commit once more.
-            throw new WakeupException();
+            throw new WakeupException(); // ends the poll before it joins again, since leaving would be a second
+            // rebalance
         }
-        onPartitionsLost(partitions);
     }
 
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        records.drop(partitions);
+        records.endLease();
+        joiningNanos = OptionalLong.of(System.nanoTime());
+        drop(partitions);
+    }
+
+    /** Returns whether any job still ran. */
+    private boolean drop(Collection<TopicPartition> partitions) {
         partitions.forEach(committed::remove);
+        List<ConsumerRecord<K, V>> running = records.drop(partitions);
+        running.forEach(listener::leaseLost);
+        return !running.isEmpty();
     }
 
     @Override
-    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
-
-    void leave() {
-        records.close();
-        left.join();
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        joiningNanos = OptionalLong.empty();
     }
 }

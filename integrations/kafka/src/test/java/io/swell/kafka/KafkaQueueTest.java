@@ -1,134 +1,423 @@
 package io.swell.kafka;
 
+import static io.swell.kafka.Topic.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.swell.testsupport.ForkedJvmCommand;
-import io.swell.testsupport.KafkaBroker;
+import io.swell.kafka.Topic.Cluster;
 import io.swell.worker.Backlog;
+import io.swell.worker.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ConditionFactory;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class KafkaQueueTest {
+/** One class, since a broker takes long to start. */
+public class KafkaQueueTest {
 
-    private final Set<String> sent = new HashSet<>();
-    private final Set<String> done = new HashSet<>();
+    private static final String ASSIGNOR = "partition.assignment.strategy=org.apache.kafka.clients.consumer.";
+    private static final String PICKY = "value.deserializer=" + Picky.class.getName();
+    private static final Backoff QUICK = new Backoff(Duration.ofMillis(10), Duration.ofMillis(50));
 
-    /** One test, since a broker takes long to start. */
-    @Test
-    void losesNoRecordWhenAConsumerLeavesOrTheBrokerDies(@TempDir Path folder) throws Exception {
-        try (KafkaBroker broker = new KafkaBroker(folder, ForkedJvmCommand.testsClassPath(), "num.partitions=4");
-                KafkaQueue<String, String> queue = queue(broker)) {
-            send(broker, 3, 5);
-            eventually().untilAsserted(() -> assertThat(queue.backlog())
-                    .extracting(Backlog::waiting, Backlog::usefulReplicas)
-                    .containsExactly(15L, 3));
+    private static Cluster cluster;
 
-            try (KafkaQueue<String, String> leaving = queue(broker)) {
-                finish(leaving, next(leaving));
-                leaving.release(next(leaving));
+    private final List<AutoCloseable> open = new ArrayList<>();
+
+    /** Refuses the value "garbled" until it is mended, and runs out of memory once at the value "huge". */
+    public static final class Picky implements Deserializer<String> {
+        static final AtomicBoolean IS_MENDED = new AtomicBoolean();
+        static final AtomicBoolean HAS_MEMORY = new AtomicBoolean();
+
+        @Override
+        public String deserialize(String topic, byte[] data) {
+            String text = new String(data, UTF_8);
+            if (text.equals("garbled") && !IS_MENDED.get()) {
+                throw new IllegalArgumentException("unknown schema");
             }
-            leaveDuringARebalance(broker, queue);
-            broker.kill();
-            assertThatThrownBy(queue::backlog).isInstanceOf(ExecutionException.class);
-            broker.restart();
-            send(broker, 4, 2);
-
-            eventually().untilAsserted(() -> {
-                queue.take(4).forEach(record -> finish(queue, record));
-                assertThat(done).isEqualTo(sent);
-                assertThat(queue.backlog())
-                        .extracting(Backlog::waiting, Backlog::usefulReplicas)
-                        .containsExactly(0L, 0);
-            });
+            if (text.equals("huge") && !HAS_MEMORY.getAndSet(true)) {
+                throw new OutOfMemoryError("no room");
+            }
+            return text;
         }
     }
 
-    /** The rebalance waits for the job of a consumer that drains. That consumer then leaves without being closed. */
-    private void leaveDuringARebalance(KafkaBroker broker, KafkaQueue<String, String> joining) {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
-                KafkaQueue<String, String> draining = queue(broker)) {
-            Callable<Integer> members = () -> admin.describeConsumerGroups(List.of("workers"))
-                    .all()
-                    .get()
-                    .values()
-                    .iterator()
-                    .next()
-                    .members()
-                    .size();
-            ConsumerRecord<String, String> last = next(draining);
-            draining.finish();
-            assertThat(joining.take(1)).isEmpty();
-            eventually().until(members, count -> count == 2);
+    @BeforeAll
+    static void startBroker(@TempDir Path folder) throws Exception {
+        cluster = Cluster.start(folder);
+    }
 
-            finish(draining, last);
-            finish(joining, next(joining));
-            eventually().until(members, count -> count == 1);
+    @AfterAll
+    static void stopBroker() {
+        cluster.close();
+    }
+
+    @AfterEach
+    void closeQueues() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+        Picky.IS_MENDED.set(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "group.protocol=consumer",
+                "group.instance.id=one enable.auto.commit=true client.id=one " + ASSIGNOR + "RangeAssignor",
+                "max.poll.records=1 max.partition.fetch.bytes=1 " + ASSIGNOR + "CooperativeStickyAssignor"
+            })
+    void eachRecordRunsOnceWhileReplicasComeAndGo(String settings) throws Exception {
+        Topic topic = cluster.topic(2);
+        topic.add(0, "a1", "a2", "a3");
+        topic.add(1, "b1", "b2", "b3");
+        Replica first = replica(topic.queue(settings));
+        first.finish(first.next());
+        ConsumerRecord<String, String> running = first.next();
+
+        Replica second = replica(topic.queue(settings));
+        eventually().until(() -> topic.shares().size() == 2);
+        first.finish(running);
+        eventually().until(() -> topic.shares().equals(List.of(1, 1)));
+        second.finish(second.next());
+        first.queue.finish();
+        eventually().until(() -> topic.shares().equals(List.of(2)));
+        second.workUntil(4);
+
+        assertThat(first.lost).isEmpty();
+        assertThat(List.of(first.done, second.done).stream().flatMap(List::stream))
+                .containsExactlyInAnyOrder("a1", "a2", "a3", "b1", "b2", "b3");
+        eventually().until(() -> topic.committed(0) == 3 && topic.committed(1) == 3);
+    }
+
+    @Test
+    void manyRecordsRunInOrderAndLeaveNoBacklogOrProblem() throws Exception {
+        Topic topic = cluster.topic(3);
+        String[] values = IntStream.range(0, 3_000).mapToObj(i -> "v" + i).toArray(String[]::new);
+        topic.add(1, values);
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        assertThat(reader.backlog()).isEqualTo(backlog(3_000, 1));
+        assertThat(topic.committed(1)).isEqualTo(-1);
+
+        assertThat(replica(topic.queue("")).workUntil(3_000)).containsExactly(values);
+        eventually().until(reader::backlog, backlog(0, 0)::equals);
+    }
+
+    @Test
+    void aReleasedRecordGoesToTheNextReplica() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a", "b");
+        try (Replica leaving = new Replica(topic.queue(""))) {
+            leaving.finish(leaving.next());
+            leaving.queue.release(leaving.next());
+        }
+
+        assertThat(replica(topic.queue("")).next().value()).isEqualTo("b");
+    }
+
+    @Test
+    void aJobIsToldWhenItsConsumerIsPutOutOfTheGroup() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a");
+        Replica replica = replica(topic.queue(""));
+        ConsumerRecord<String, String> running = replica.next();
+
+        cluster.admin()
+                .removeMembersFromConsumerGroup(topic.name(), new RemoveMembersFromConsumerGroupOptions())
+                .all()
+                .get();
+
+        eventually().until(() -> replica.lost.equals(List.of(running)));
+        replica.queue.done(running);
+        assertThat(replica.next().value()).isEqualTo("a");
+    }
+
+    @Test
+    void aJobThatHangsIsReportedAndIsInterruptedByARebalance() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a", "b");
+        Replica hanging = replica(topic.queue("max.poll.interval.ms=1500"));
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        eventually().until(() -> {
+            hanging.queue.take(1);
+            return reader.backlog().problem().endsWith("offset 0, which runs for longer than max.poll.interval.ms");
+        });
+
+        replica(topic.queue("max.poll.interval.ms=1500"));
+
+        eventually().until(() -> !hanging.lost.isEmpty());
+    }
+
+    @Test
+    void recordsBehindOneThatKeepsFailingAreNoBacklog() throws Exception {
+        Topic topic = cluster.topic(2);
+        topic.add(0, "poison", "a", "b", "c");
+        topic.add(1, "d");
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        Replica replica = replica(topic.queue("").withBackoff(QUICK));
+
+        eventually().untilAsserted(() -> {
+            assertThat(replica.work()).containsExactly("d");
+            Backlog backlog = reader.backlog();
+            assertThat(backlog.problem("")).isEqualTo(backlog(1, 0));
+            assertThat(backlog.problem())
+                    .matches("partition topic\\d+-0 is stuck at offset 0, which failed \\d+ times: .*no such customer");
+        });
+        replica.close();
+
+        Replica mended = replica(topic.queue(""));
+        ConsumerRecord<String, String> poison = mended.next();
+        assertThat(reader.backlog().problem()).contains("is stuck");
+        mended.finish(poison);
+        eventually().until(reader::backlog, backlog(3, 1)::equals);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "group.protocol=consumer"})
+    void aRecordThatCannotBeReadHoldsUpOnlyItsPartition(String settings) throws Exception {
+        Topic topic = cluster.topic(2);
+        topic.add(0, "a", "garbled", "b");
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        Replica replica = replica(topic.queue(settings + " " + PICKY).withBackoff(QUICK));
+        replica.workUntil(1);
+        eventually().until(() -> reader.backlog().problem().matches(".*offset 1, .*cannot be read: .*unknown schema"));
+
+        topic.add(1, "c");
+        assertThat(replica.workUntil(2)).containsExactly("a", "c");
+
+        Picky.IS_MENDED.set(true);
+        assertThat(replica.workUntil(4)).containsExactly("a", "c", "garbled", "b");
+        eventually().until(reader::backlog, backlog(0, 0)::equals);
+    }
+
+    @Test
+    void recordsThatAreGivenUpAreKeptCountedAndRunAgain() throws Exception {
+        Topic topic = cluster.topic(1);
+        Topic dead = new Topic(cluster, topic.name() + "-dead");
+        topic.add(0, "poison", "a", "garbled", "b");
+        KafkaQueue<String, String> reader = opened(topic.queue(PICKY).withDeadLetters(dead.name(), 2));
+        assertThat(reader.backlog().problem()).isEqualTo("topic " + dead.name() + " does not exist");
+        dead.create(1);
+
+        Replica replica = replica(topic.queue(PICKY).withBackoff(QUICK).withDeadLetters(dead.name(), 2));
+        assertThat(replica.workUntil(2)).containsExactly("a", "b");
+        eventually().until(reader::backlog, backlog(0, 0).dead(2)::equals);
+
+        Picky.IS_MENDED.set(true);
+        Replica again = replica(reader.deadRecords());
+        ConsumerRecord<String, String> first = again.next();
+        again.finish(first);
+        assertThat(first.key()).isEqualTo("key");
+        assertThat(first.headers())
+                .extracting(header -> header.key() + ": " + new String(header.value(), UTF_8))
+                .containsExactly(
+                        "swell-origin: " + topic.name() + "-0@0",
+                        "swell-error: IllegalStateException: no such customer");
+        assertThat(again.workUntil(2)).containsExactly("poison", "garbled");
+        eventually().until(reader::backlog, backlog(0, 0)::equals);
+    }
+
+    @Test
+    void aConsumerThatDiesIsReportedAndReplacedWithoutLosingRecords() throws Exception {
+        Topic topic = cluster.topic(2);
+        topic.add(0, "a", "b");
+        topic.add(1, "c", "huge");
+        Replica replica = replica(topic.queue(PICKY));
+
+        Throwable failure = eventually().until(() -> catchThrowable(replica::work), thrown -> thrown != null);
+
+        assertThat(failure).hasRootCauseMessage("no room");
+        assertThat(replica.workUntil(4)).containsExactlyInAnyOrder("a", "b", "c", "huge");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto.offset.reset=latest", "auto.offset.reset=by_duration:PT1H"})
+    void recordsThatComeAfterTheFirstReadingRunAndOlderOnesDoNotCount(String settings) throws Exception {
+        Topic topic = cluster.topic(1);
+        long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+        cluster.producer()
+                .send(new ProducerRecord<>(topic.name(), 0, yesterday, "key", "old"))
+                .get();
+        KafkaQueue<String, String> reader = opened(topic.queue(settings));
+        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+
+        topic.add(0, "new");
+
+        assertThat(reader.backlog()).isEqualTo(backlog(1, 1));
+        assertThat(replica(topic.queue(settings)).workUntil(1)).containsExactly("new");
+    }
+
+    @Test
+    void aPartitionThatIsAddedAtZeroReplicasRunsFromItsStart() throws Exception {
+        Topic topic = cluster.topic(1);
+        KafkaQueue<String, String> reader = opened(topic.queue("auto.offset.reset=latest"));
+        reader.backlog();
+        cluster.admin()
+                .createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        topic.add(1, "a");
+
+        assertThat(reader.backlog().waiting()).isEqualTo(1);
+        assertThat(topic.committed(1)).isZero();
+    }
+
+    /** When the offsets of an empty group expire, the broker deletes the group. */
+    @Test
+    void offsetsThatTheBrokerDropsAreRestored() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a", "b");
+        try (Replica replica = new Replica(topic.queue(""))) {
+            replica.workUntil(2);
+        }
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        reader.backlog();
+
+        cluster.admin().deleteConsumerGroups(List.of(topic.name())).all().get();
+
+        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+        assertThat(topic.committed(0)).isEqualTo(2);
+    }
+
+    @Test
+    void anOperatorsResetStaysAndANewTopicOfTheSameNameBeginsAnew() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a", "b");
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+        commit(topic, 2);
+        reader.backlog();
+        commit(topic, 1);
+        assertThat(reader.backlog().waiting()).isEqualTo(1);
+
+        cluster.admin().deleteTopics(List.of(topic.name())).all().get();
+        eventually().until(() -> topic.committed(0) == -1);
+        topic.create(1);
+        try (var producer = Cluster.newProducer(cluster.broker(), Map.of())) {
+            producer.send(new ProducerRecord<>(topic.name(), "c")).get();
+        }
+
+        assertThat(reader.backlog().waiting()).isEqualTo(1);
+    }
+
+    @Test
+    void anOffsetOutOfRangeCountsAsTheConsumerWouldResetIt() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a", "b", "c", "d", "e");
+        cluster.admin()
+                .deleteRecords(Map.of(topic.partition(0), RecordsToDelete.beforeOffset(2)))
+                .all()
+                .get();
+        KafkaQueue<String, String> earliest = opened(topic.queue(""));
+        KafkaQueue<String, String> none = opened(topic.queue("auto.offset.reset=none"));
+        KafkaQueue<String, String> latest = opened(topic.queue("auto.offset.reset=latest"));
+
+        for (long offset : new long[] {1, 99}) {
+            commit(topic, offset);
+            assertThat(earliest.backlog().waiting()).isEqualTo(3);
+            assertThat(none.backlog().waiting()).isZero();
+            assertThat(none.backlog().problem()).endsWith("auto.offset.reset is none");
+            assertThat(latest.backlog().waiting()).isZero();
+            assertThat(topic.committed(0)).isEqualTo(5);
         }
     }
 
     @Test
-    void namesAMissingSetting() {
-        assertThatThrownBy(() -> new KafkaQueue<>(Map.of(), "jobs")).hasMessageContaining("group.id");
-        assertThatThrownBy(() -> new KafkaQueue<>(Map.of("group.id", "workers"), "jobs"))
-                .hasMessageContaining("deserializer");
-    }
+    void anOpenTransactionIsNoBacklogForAConsumerThatWaitsForItsCommit() throws Exception {
+        Topic topic = cluster.topic(1);
+        KafkaQueue<String, String> reader = opened(topic.queue("isolation.level=read_committed"));
+        try (var producer = Cluster.newProducer(cluster.broker(), Map.of("transactional.id", topic.name()))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic.name(), "aborted")).get();
+            assertThat(reader.backlog().waiting()).isZero();
+            assertThat(opened(topic.queue("")).backlog().waiting()).isEqualTo(1);
 
-    private static ConsumerRecord<String, String> next(KafkaQueue<String, String> queue) {
-        return eventually()
-                .until(() -> queue.take(1), taken -> !taken.isEmpty())
-                .get(0);
-    }
-
-    private void finish(KafkaQueue<String, String> queue, ConsumerRecord<String, String> record) {
-        done.add(record.value());
-        queue.done(record);
-    }
-
-    private static KafkaQueue<String, String> queue(KafkaBroker broker) {
-        return new KafkaQueue<>(
-                Map.of(
-                        "bootstrap.servers",
-                        broker.address(),
-                        "group.id",
-                        "workers",
-                        "key.deserializer",
-                        StringDeserializer.class,
-                        "value.deserializer",
-                        StringDeserializer.class),
-                "jobs");
-    }
-
-    /** Waits for the broker, which creates the topic. */
-    private void send(KafkaBroker broker, int partitions, int each) throws Exception {
-        Map<String, Object> config = Map.of("bootstrap.servers", broker.address(), "max.block.ms", 180_000);
-        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            for (int i = 0; i < partitions * each; i++) {
-                String value = "job " + sent.size();
-                producer.send(new ProducerRecord<>("jobs", i % partitions, "key", value))
-                        .get();
-                sent.add(value);
-            }
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic.name(), "committed")).get();
+            producer.commitTransaction();
         }
+
+        assertThat(replica(topic.queue("isolation.level=read_committed")).workUntil(1))
+                .containsExactly("committed");
+        eventually().until(reader::backlog, backlog(0, 0)::equals);
     }
 
-    private static ConditionFactory eventually() {
-        return await().atMost(Duration.ofMinutes(2)).pollInSameThread().ignoreExceptions();
+    /** Neither ranges nor turns would part them: they have the same number in their topics, and an even distance among all. */
+    @Test
+    void eachReplicaGetsOneOfThePartitionsWithLag() throws Exception {
+        Topic one = cluster.topic(2);
+        Topic other = cluster.topic(2);
+        one.add(0, "a");
+        other.add(0, "b");
+        KafkaQueue<String, String> byRange =
+                opened(new KafkaQueue<>(one.settings(ASSIGNOR + "RangeAssignor"), one.name(), other.name()));
+        assertThat(byRange.backlog()).isEqualTo(backlog(2, 1));
+
+        Replica first = replica(new KafkaQueue<>(one.settings(""), one.name(), other.name()));
+        Replica second = replica(new KafkaQueue<>(one.settings(""), one.name(), other.name()));
+        assertThat(first.queue.backlog()).isEqualTo(backlog(2, 2));
+        eventually().until(() -> one.shares().equals(List.of(2, 2)));
+
+        assertThat(List.of(first.next().value(), second.next().value())).containsExactlyInAnyOrder("a", "b");
+    }
+
+    /** The setting is the default of Kafka, and so of version 0.2. */
+    @Test
+    void sharesAGroupWithConsumersThatLackItsAssignor() throws Exception {
+        Topic topic = cluster.topic(2);
+        replica(topic.queue(ASSIGNOR + "RangeAssignor,org.apache.kafka.clients.consumer.CooperativeStickyAssignor"));
+        replica(topic.queue(""));
+
+        eventually().until(() -> topic.shares().equals(List.of(1, 1)));
+    }
+
+    @Test
+    void aSettingThatOnlyTheBrokerRefusesIsNamed() throws Exception {
+        Topic topic = cluster.topic(1);
+        Replica replica = replica(topic.queue("session.timeout.ms=1000"));
+
+        eventually()
+                .untilAsserted(
+                        () -> assertThatThrownBy(replica::work).rootCause().hasMessageContaining("session.timeout.ms"));
+    }
+
+    private static void commit(Topic topic, long offset) throws Exception {
+        cluster.admin()
+                .alterConsumerGroupOffsets(topic.name(), Map.of(topic.partition(0), new OffsetAndMetadata(offset)))
+                .all()
+                .get();
+    }
+
+    private static Backlog backlog(long waiting, int usefulReplicas) {
+        return new Backlog(waiting, usefulReplicas, Duration.ofSeconds(90));
+    }
+
+    private KafkaQueue<String, String> opened(KafkaQueue<String, String> queue) {
+        open.add(queue);
+        return queue;
+    }
+
+    private Replica replica(KafkaQueue<String, String> queue) {
+        return new Replica(opened(queue));
     }
 }
