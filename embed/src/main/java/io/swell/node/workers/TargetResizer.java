@@ -23,6 +23,7 @@ final class TargetResizer {
     private static final Duration USUAL_PAUSE = Duration.ofMinutes(5);
 
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long OVERDUE_MINUTES = 10;
     private static final int MOST_SIZES = 1_024;
 
     /** A change that has ended; {@code failure} is empty if it succeeded. */
@@ -34,6 +35,7 @@ final class TargetResizer {
     private final LongSupplier nanoTime;
     private volatile CompletableFuture<Attempt> attempt = completedFuture(new Attempt(BacklogCommand.NO_SIZE, 0, ""));
     private volatile int size = BacklogCommand.NO_SIZE;
+    private volatile long begunNanos;
 
     TargetResizer(ScaleTarget target, Executor blocking, LongSupplier nanoTime) {
         this.target = target;
@@ -48,9 +50,8 @@ final class TargetResizer {
 
     /** Reads the size. During a change it is the size before. */
     CompletionStage<BacklogReading> read() {
-
         CompletableFuture<Attempt> last = attempt;
-        String failure = last.isDone() ? last.join().failure() : "";
+        String failure = last.isDone() ? last.join().failure() : overdue();
         CompletionStage<Integer> present = last.isDone() ? UserCalls.call(target::size) : completedFuture(size);
         return present.thenApply(read -> {
             if (read < 0) {
@@ -61,6 +62,13 @@ final class TargetResizer {
         });
     }
 
+    /** A change that hangs blocks all later ones, and the size would seem to be in order. */
+    private String overdue() {
+        return nanoTime.getAsLong() - begunNanos < TimeUnit.MINUTES.toNanos(OVERDUE_MINUTES)
+                ? ""
+                : "the last change has not ended after " + OVERDUE_MINUTES + " minutes, and the next waits for it";
+    }
+
     /** Begins a change, unless one is under way or the same one has just ended. */
     void resize(int to) {
         if (to == size || !attempt.isDone()) {
@@ -68,6 +76,7 @@ final class TargetResizer {
         }
         Attempt last = attempt.join();
         if (last.size() != to || nanoTime.getAsLong() - last.endedNanos() >= REPEAT_NANOS) {
+            begunNanos = nanoTime.getAsLong();
             attempt = completedFuture(to)
                     .thenComposeAsync(wanted -> UserCalls.call(() -> target.resize(wanted)), blocking)
                     .handle((done, failure) ->

@@ -46,6 +46,17 @@ class TargetResizerTest {
     }
 
     @Test
+    void reportsAChangeThatDoesNotEnd() {
+        resizer.read().toCompletableFuture().join();
+        resizer.resize(8);
+        nanos.set(TimeUnit.MINUTES.toNanos(9));
+        assertThat(resizer.read().toCompletableFuture().join().resizeFailure()).isEmpty();
+
+        nanos.set(TimeUnit.MINUTES.toNanos(10));
+        assertThat(resizer.read().toCompletableFuture().join().resizeFailure()).contains("has not ended");
+    }
+
+    @Test
     void reportsAFailedChangeAndRepeatsItLater() {
         change.completeExceptionally(new IllegalStateException("refused"));
         resizer.resize(8);

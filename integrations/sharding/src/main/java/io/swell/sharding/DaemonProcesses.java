@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-/** The number of processes of a sharded daemon process that was started with {@code initWithContext}. */
+/**
+ * The number of processes of a sharded daemon process that was started with {@code initWithContext}. It never becomes 0: Akka ends
+ * a rescale when the last old process has stopped, so one from 0 would never end.
+ */
 public final class DaemonProcesses implements ScaleTarget {
 
     /** Persistence divides entities into so many slices. */
@@ -36,7 +39,7 @@ public final class DaemonProcesses implements ScaleTarget {
         this.allowedSizes = allowedSizes;
     }
 
-    /** Processes of which there may be any number. */
+    /** Processes of which there may be any number from 1. */
     public static ScaleTarget of(ActorSystem<?> system, ActorRef<ShardedDaemonProcessCommand> processes) {
         return new DaemonProcesses(system, processes, List.of());
     }
@@ -60,6 +63,10 @@ public final class DaemonProcesses implements ScaleTarget {
                     if (state.rescaleInProgress()) {
                         throw new IllegalStateException("a rescale is in progress");
                     }
+                    if (state.numberOfProcesses() == 0) {
+                        throw new IllegalStateException(
+                                "a daemon process cannot be rescaled from 0; start it with 1 or more");
+                    }
                     return state.numberOfProcesses();
                 });
     }
@@ -68,10 +75,14 @@ public final class DaemonProcesses implements ScaleTarget {
     public CompletionStage<Void> resize(int size) {
         return AskPattern.<ShardedDaemonProcessCommand, Done>askWithStatus(
                         processes,
-                        replyTo -> new ChangeNumberOfProcesses(size, replyTo),
+                        replyTo -> new ChangeNumberOfProcesses(Math.max(1, size), replyTo),
                         RESIZE_TIMEOUT,
                         system.scheduler())
-                .thenAccept(done -> {});
+                .thenAccept(done -> {
+                    if (size < 1) {
+                        throw new IllegalArgumentException("a daemon process cannot return from 0, so it keeps 1");
+                    }
+                });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.swell.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.Behavior;
@@ -11,6 +12,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.testkit.SwellTestKit;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,6 +53,44 @@ class DaemonProcessesTest {
 
             lag.set(0);
             eventually().untilAsserted(() -> assertThat(running).containsOnly("0/2", "1/2"));
+        }
+    }
+
+    @Test
+    void keepsOneProcessDuringAnOrderForNoneAndReturnsAfterwards() {
+        Set<String> running = ConcurrentHashMap.newKeySet();
+        try (SwellTestKit kit = SwellTestKit.start(CONFIG, node -> {})) {
+            var daemons = ShardedDaemonProcess.get(kit.system());
+            var carts = daemons.initWithContext(
+                    String.class,
+                    "carts",
+                    2,
+                    process -> listedIn(running, process.processNumber() + "/" + process.totalProcesses()));
+            kit.swell().scale("carts", DaemonProcesses.of(kit.system(), carts), () -> 0);
+            eventually().untilAsserted(() -> assertThat(running).containsOnly("0/2", "1/2"));
+
+            eventually().untilAsserted(() -> kit.swell()
+                    .orders()
+                    .scale("carts", 0, Optional.empty())
+                    .toCompletableFuture()
+                    .join());
+            eventually().untilAsserted(() -> {
+                assertThat(running).containsOnly("0/1");
+                var status = kit.swell()
+                        .status(Duration.ofSeconds(10))
+                        .toCompletableFuture()
+                        .join();
+                assertThat(status.deployments().get(0).detail()).contains("cannot return from 0, so it keeps 1");
+            });
+
+            kit.swell().orders().resume("carts").toCompletableFuture().join();
+            eventually().untilAsserted(() -> assertThat(running).containsOnly("0/2", "1/2"));
+
+            var none = DaemonProcesses.of(
+                    kit.system(), daemons.initWithContext(String.class, "none", 0, process -> Behaviors.empty()));
+            eventually().untilAsserted(() -> assertThatThrownBy(
+                            () -> none.size().toCompletableFuture().join())
+                    .hasMessageContaining("cannot be rescaled from 0"));
         }
     }
 
