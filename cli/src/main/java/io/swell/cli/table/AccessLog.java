@@ -29,6 +29,8 @@ final class AccessLog {
     /** The median of the first lines. A time that is years from it is wrong. */
     private final Instant usual;
 
+    private boolean endedWithReturn;
+
     private AccessLog(BufferedReader text, LogFormat format, Instant usual) {
         this.text = text;
         this.format = format;
@@ -106,11 +108,15 @@ final class AccessLog {
     private @Nullable String nextLine() throws IOException {
         StringBuilder line = new StringBuilder();
         int c = text.read();
-        for (; c >= 0 && c != '\n'; c = text.read()) {
+        if (endedWithReturn && c == '\n') {
+            c = text.read();
+        }
+        for (; c >= 0 && c != '\n' && c != '\r'; c = text.read()) {
             if (line.length() < LONGEST_LINE) {
                 line.append((char) c);
             }
         }
+        endedWithReturn = c == '\r';
         return c < 0 && line.isEmpty() ? null : container.unwrap(line.toString());
     }
 }

@@ -156,6 +156,12 @@ class AccessLogTest {
         }
     }
 
+    @Test
+    void linesMayEndWithACarriageReturnAlone() throws IOException {
+        assertThat(read(List.of(String.join("\r", Server.NGINX.log(0, 3))), "").size())
+                .isEqualTo(6);
+    }
+
     private static String docker(String text) {
         return Json.MAPPER
                 .createObjectNode()
