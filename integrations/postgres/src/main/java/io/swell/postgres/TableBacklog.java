@@ -17,8 +17,11 @@ final class TableBacklog {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableBacklog.class);
 
-    /** Rows per statement: about two milliseconds. */
-    private static final int PART = 5_000;
+    /** Rows per statement: a few milliseconds. */
+    private static final int PART = 2_500;
+
+    /** About a second's work. A table of version 0.2 may have many such rows, and they slow each take. */
+    private static final int MOST_GIVEN_UP = 50_000;
 
     private static final int MOST_DEAD_COUNTED = 1_000_000;
 
@@ -64,7 +67,12 @@ final class TableBacklog {
     private boolean giveUp(Borrowed connection, JobTable table) throws SQLException {
         String sql = GIVE_UP.formatted(
                 table.name(), table.due(leaseMillis), table.order(), maxAttempts, table.type("error"), PART);
-        int rows = connection.query(sql, row -> true).size();
+        int rows = 0;
+        int last;
+        do {
+            last = connection.query(sql, row -> true).size();
+            rows += last;
+        } while (last > 0 && rows < MOST_GIVEN_UP);
         if (rows > 0) {
             LOG.warn("Jobs have no attempt left and are dead. table={} jobs={}", table.name(), rows);
         }
