@@ -1,7 +1,5 @@
 package io.swell.testsupport;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,10 +113,9 @@ public final class PostgresServer {
     private void run(String program, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(programs.resolve(program).toString(), "--pgdata=data"));
         command.addAll(List.of(arguments));
-        int exitCode = begin(command).waitFor();
-        assertThat(exitCode)
-                .as("%s%n%s", command, Files.readString(folder.resolve("log")))
-                .isZero();
+        if (begin(command).waitFor() != 0) {
+            throw new IOException(command + " failed:\n" + Files.readString(folder.resolve("log")));
+        }
     }
 
     private Process begin(List<String> program) throws IOException {
