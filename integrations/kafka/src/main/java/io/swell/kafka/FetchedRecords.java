@@ -210,6 +210,10 @@ final class FetchedRecords<K, V> {
         }
     }
 
+    synchronized boolean isRunning(ConsumerRecord<K, V> record) {
+        return running(record) != null;
+    }
+
     /** Null if the partition was lost while the job ran, even if it has come back since. */
     @SuppressWarnings("ReferenceEquality")
     private @Nullable Partition running(ConsumerRecord<K, V> record) {

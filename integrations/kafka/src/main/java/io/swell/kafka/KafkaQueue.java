@@ -165,6 +165,12 @@ public final class KafkaQueue<K, V> implements JobQueue<ConsumerRecord<K, V>> {
         records.takeNoMore();
     }
 
+    /** The consumer's thread renews. This finds a record whose partition was lost before its job had begun. */
+    @Override
+    public List<ConsumerRecord<K, V>> renewLeases(List<ConsumerRecord<K, V>> running) {
+        return running.stream().filter(record -> !records.isRunning(record)).toList();
+    }
+
     @Override
     public void done(ConsumerRecord<K, V> job) {
         records.done(job);

@@ -140,6 +140,7 @@ public class KafkaQueueTest {
         topic.add(0, "a");
         Replica replica = replica(topic.queue(""));
         ConsumerRecord<String, String> running = replica.next();
+        assertThat(replica.queue.renewLeases(List.of(running))).isEmpty();
 
         cluster.admin()
                 .removeMembersFromConsumerGroup(topic.name(), new RemoveMembersFromConsumerGroupOptions())
@@ -147,6 +148,7 @@ public class KafkaQueueTest {
                 .get();
 
         eventually().until(() -> replica.lost.equals(List.of(running)));
+        assertThat(replica.queue.renewLeases(List.of(running))).containsExactly(running);
         replica.queue.done(running);
         assertThat(replica.next().value()).isEqualTo("a");
     }
@@ -264,6 +266,34 @@ public class KafkaQueueTest {
 
         assertThat(reader.backlog()).isEqualTo(backlog(1, 1));
         assertThat(replica(topic.queue(settings)).workUntil(1)).containsExactly("new");
+    }
+
+    @Test
+    void aGroupWithMembersIsLeftToCommitForItself() throws Exception {
+        Topic topic = cluster.topic(1);
+        Topic unread = cluster.topic(1);
+        replica(topic.queue("group.protocol=consumer"));
+        eventually().until(() -> topic.shares().equals(List.of(1)));
+        KafkaQueue<String, String> reader =
+                opened(new KafkaQueue<>(topic.settings("auto.offset.reset=latest"), unread.name()));
+
+        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+    }
+
+    /** This protocol is sticky, so the first member keeps the only partition. */
+    @Test
+    void aConsumerThatGetsNoPartitionCountsAsWorking() throws Exception {
+        Topic topic = cluster.topic(1);
+        Replica owner = replica(topic.queue("group.protocol=consumer"));
+        eventually().until(() -> topic.committed(0) == 0);
+        var settings = new ConsumerSettings(topic.settings("group.protocol=consumer"), List.of(topic.name()));
+        var records = new FetchedRecords<String, String>(settings, new FetchedRecords.Retries(QUICK, 0, null));
+        var surplus = new GroupMember<>(settings, records, owner, new Exception("of the consumer before"));
+        open.add(records::close);
+
+        surplus.start();
+
+        eventually().until(() -> surplus.failure() == null);
     }
 
     @Test
