@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,20 +58,26 @@ final class Kafka implements QueueKind {
 
     @Override
     public List<Rival> rivals() {
-        return List.of(new Rival("hand-written loop", 0.5, Kafka::loop));
+        return List.of(
+                new Rival("hand-written loop", 0.5, (queue, task) -> loop(queue, task, false)),
+                new Rival("loop with auto-commit", 0, (queue, task) -> loop(queue, task, true)));
     }
 
-    /** The loop for manual commits, as in the Javadoc of {@link KafkaConsumer}: poll, run each record, commit. */
-    private static Closeable loop(Queue queue, Task task) {
+    /** Polls, runs each record, and commits. With auto-commit that happens only every 5 s, and nothing waits for it. */
+    private static Closeable loop(Queue queue, Task task, boolean autoCommit) {
+        Map<String, Object> config = new HashMap<>(config(queue));
+        config.put("enable.auto.commit", autoCommit);
         AtomicBoolean isClosed = new AtomicBoolean();
         FutureTask<Boolean> loop = new FutureTask<>(() -> {
-            try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config(queue))) {
+            try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(config)) {
                 consumer.subscribe(List.of(queue.name()));
                 while (!isClosed.get()) {
                     for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
                         task.run(Long.parseLong(record.value()));
                     }
-                    consumer.commitSync();
+                    if (!autoCommit) {
+                        consumer.commitSync();
+                    }
                 }
             }
             return true;
@@ -88,7 +95,6 @@ final class Kafka implements QueueKind {
                 Map.entry("group.id", queue.name()),
                 Map.entry("key.deserializer", StringDeserializer.class),
                 Map.entry("value.deserializer", StringDeserializer.class),
-                Map.entry("enable.auto.commit", false),
                 Map.entry("auto.offset.reset", "earliest"),
                 Map.entry("session.timeout.ms", queue.leaseSeconds() * 1_000),
                 Map.entry("heartbeat.interval.ms", 1_000));

@@ -8,6 +8,7 @@ import io.swell.bench.queues.QueueKind.Queue;
 import io.swell.bench.queues.QueueKind.Task;
 import io.swell.node.NodeMain;
 import io.swell.testsupport.ForkedJvm;
+import io.swell.testsupport.FreePorts;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,7 @@ public final class WorkerNode {
 
     /** Starts a node in this JVM, and waits until it creates its worker. */
     static QueueKind.Closeable start(QueueKind kind, Queue queue, Task task) throws Exception {
-        int port = BenchNode.freePort();
+        int port = FreePorts.one();
         String settings =
                 """
                 swell.management.enabled = false
