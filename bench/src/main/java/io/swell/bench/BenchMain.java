@@ -1,6 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
 import io.swell.bench.quality.SimulationSpeed;
@@ -103,6 +104,7 @@ public final class BenchMain {
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
+        benches.put("bottlenecks", new Bottlenecks());
         benches.put("simulation-speed", new SimulationSpeed());
         return benches;
     }

@@ -31,6 +31,7 @@ class ArchitectureTest {
                 "io.swell.controller.deploy.applied",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
+                "io.swell.controller.bottleneck",
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",
                 "io.swell.handle.routing",

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param warmReplicas replicas that run at the start
  * @param measuredStarts replace {@code coldStart} if there are any
  * @param handles over which the requests are spread evenly; with more of them, a burst is reported later
+ * @param backend what the handlers of all replicas share
  */
 public record Conditions(
         int slots,
@@ -22,7 +23,8 @@ public record Conditions(
         int maxReplicas,
         int warmReplicas,
         MeasuredStarts measuredStarts,
-        int handles) {
+        int handles,
+        Backend backend) {
 
     private static final double WARM_FROM = 60;
     private static final double WARM_TO = 300;
@@ -34,6 +36,19 @@ public record Conditions(
         require(minReplicas >= 0, "min replicas must be at least 0", minReplicas);
         require(maxReplicas >= Math.max(1, minReplicas), "max replicas must be at least 1 and min", maxReplicas);
         require(warmReplicas >= 0, "warm replicas must be at least 0", warmReplicas);
+    }
+
+    /** Without a bottleneck. */
+    public Conditions(
+            int slots,
+            Duration coldStart,
+            Duration slo,
+            int minReplicas,
+            int maxReplicas,
+            int warmReplicas,
+            MeasuredStarts measuredStarts,
+            int handles) {
+        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, Backend.UNLIMITED);
     }
 
     /** Every start takes the same time, and there is one handle. */
@@ -70,11 +85,17 @@ public record Conditions(
     }
 
     public Conditions withWarmReplicas(int replicas) {
-        return new Conditions(slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles);
+        return new Conditions(
+                slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles, backend);
+    }
+
+    public Conditions withBackend(Backend shared) {
+        return new Conditions(
+                slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, shared);
     }
 
     public Conditions withBounds(int fewest, int most) {
-        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles);
+        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend);
     }
 
     /** The number of replicas between the bounds that is nearest. */

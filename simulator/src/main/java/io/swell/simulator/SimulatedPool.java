@@ -3,7 +3,7 @@ package io.swell.simulator;
 /**
  * The replicas of one deployment and the requests they work on. A replica starts for some time after its order, then
  * runs; a removed one drains until its last request has ended. A request uses one slot of the running replica with the
- * fewest busy ones, or the oldest of them, for its whole service time. Requests without a free slot wait in one queue.
+ * fewest busy ones, or the oldest of them, for its whole service time, and while it waits for a {@link Backend}. Requests without a free slot wait in one queue.
  *
  * <p>A {@link Scaler} may read all of it. Means are differences of the integrals, divided by time.
  */
@@ -17,7 +17,9 @@ public final class SimulatedPool {
     private final StartingReplicas starting = new StartingReplicas();
     private final DepartureHeap departures = new DepartureHeap();
     private final ReplicaLedger ledger = new ReplicaLedger();
+    private final Backend.Places backend;
     private final Witness witness;
+    /** Of a request that has not started, when it arrived. */
     private final double[] waits;
 
     private Scaler scaler = new FixedSize();
@@ -37,6 +39,7 @@ public final class SimulatedPool {
         this.slots = conditions.slots();
         this.coldStart = conditions.coldStartSeconds();
         this.measuredStarts = conditions.measuredStarts();
+        this.backend = conditions.backend().places();
         this.witness = witness;
         this.waits = new double[trace.size()];
         this.target = conditions.warmReplicas();
@@ -121,7 +124,8 @@ public final class SimulatedPool {
     }
 
     double nextArrival() {
-        return arrived < waits.length ? trace.arrival(arrived) : Double.POSITIVE_INFINITY;
+        boolean comes = arrived < waits.length && queued() + busy < trace.callers();
+        return comes ? Math.max(now, trace.arrival(arrived)) : Double.POSITIVE_INFINITY;
     }
 
     void advance(double to) {
@@ -152,7 +156,7 @@ public final class SimulatedPool {
     }
 
     void arrive() {
-        arrived++;
+        waits[arrived++] = now;
         scaler.arrived(now);
         assign();
         if (queued() > 0) {
@@ -207,8 +211,8 @@ public final class SimulatedPool {
             int request = started++;
             busy++;
             running.occupy(replica);
-            waits[request] = now - trace.arrival(request);
-            departures.add(now + trace.service(request), replica);
+            waits[request] = now - waits[request];
+            departures.add(backend.serve(now, trace.service(request)), replica);
             scaler.started(now, waits[request]);
         }
     }

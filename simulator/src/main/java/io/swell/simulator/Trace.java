@@ -12,8 +12,10 @@ public final class Trace {
     private final NumberColumn services;
     private final long startMillis;
     private final double horizon;
+    private final int callers;
 
-    private Trace(NumberColumn arrivals, NumberColumn services, long startMillis, double horizon) {
+    private Trace(NumberColumn arrivals, NumberColumn services, long startMillis, double horizon, int callers) {
+        this.callers = callers;
         this.horizon = horizon;
         this.arrivals = arrivals;
         this.services = services;
@@ -31,17 +33,27 @@ public final class Trace {
 
     /** The same without a copy; the columns must not be changed any more. */
     public static Trace of(NumberColumn arrivals, NumberColumn services) {
-        return new Trace(arrivals, services, 0, 0);
+        return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE);
     }
 
     /** The same requests, starting at another time of day. The columns are shared. */
     public Trace startingAt(long epochMillis) {
-        return new Trace(arrivals, services, epochMillis, horizon);
+        return new Trace(arrivals, services, epochMillis, horizon, callers);
     }
 
     /** The same requests, within a period of known length in seconds. The columns are shared. */
     public Trace lasting(double seconds) {
-        return new Trace(arrivals, services, startMillis, seconds);
+        return new Trace(arrivals, services, startMillis, seconds, callers);
+    }
+
+    /** The same requests from so many callers in a loop: a request arrives at its time, or later when a caller has its answer. */
+    public Trace fromCallers(int count) {
+        return new Trace(arrivals, services, startMillis, horizon, count);
+    }
+
+    /** Most requests that are ongoing at a time. */
+    int callers() {
+        return callers;
     }
 
     /** The same requests at the same times of day, in a trace that begins this many seconds earlier. */
@@ -50,7 +62,7 @@ public final class Trace {
         for (int i = 0; i < size(); i++) {
             later.add(arrival(i) + idleSeconds);
         }
-        return new Trace(later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds);
+        return new Trace(later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds, callers);
     }
 
     /** Until when a run goes on at least, in seconds, since idle replicas cost too; 0 if it ends with the last request. */
@@ -156,7 +168,7 @@ public final class Trace {
             if (size() == 0) {
                 throw new IllegalStateException("a trace must have a request");
             }
-            return new Trace(arrivals, services, 0, 0);
+            return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE);
         }
     }
 }

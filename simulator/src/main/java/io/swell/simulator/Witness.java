@@ -18,6 +18,9 @@ public interface Witness {
      */
     default void decided(double now, int from, int to, Supplier<String> reason) {}
 
+    /** Swell has found a bottleneck, or the one that it had found has ended. */
+    default void diagnosed(double now, boolean hasBottleneck) {}
+
     /**
      * The last request has ended.
      *

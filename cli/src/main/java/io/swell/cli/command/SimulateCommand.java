@@ -13,6 +13,7 @@ import io.swell.cli.text.ProgressBar;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.simulator.Backend;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Trace;
 import io.swell.simulator.peers.Baseline;
@@ -94,6 +95,12 @@ final class SimulateCommand extends Subcommand {
     private String coldStart = "";
 
     @Option(
+            names = "--bottleneck",
+            paramLabel = "N",
+            description = "The handlers share something, such as a database, that works on N requests at a time.")
+    private @Nullable String bottleneck;
+
+    @Option(
             names = "--slo",
             paramLabel = "TIME",
             description =
@@ -157,6 +164,9 @@ final class SimulateCommand extends Subcommand {
         OptionalInt warm = warmReplicas == null
                 ? OptionalInt.empty()
                 : OptionalInt.of(flags.wholeNumber("--warm-replicas", warmReplicas, 0, MOST_REPLICAS));
+        Backend backend = bottleneck == null
+                ? Backend.UNLIMITED
+                : Backend.of(flags.wholeNumber("--bottleneck", bottleneck, 1, Integer.MAX_VALUE));
         List<Contender> others = baselines.stream()
                 .flatMap(name -> flags.parsed("--baseline", name, Baseline::named).stream())
                 .toList();
@@ -181,7 +191,8 @@ final class SimulateCommand extends Subcommand {
             progress.step("trace");
             LoadedTrace trace = read(new TraceOptions(chosen, law, named), random.split());
             noteSchedule(contenders.deployment(), trace.trace());
-            play = new Play(extras, trace, contenders.conditions(trace, cold, warm), all, progress);
+            play = new Play(
+                    extras, trace, contenders.conditions(trace, cold, warm).withBackend(backend), all, progress);
             report = play.report(traces, number);
         }
         OutcomeTable.lines(report).forEach(streams().out()::println);

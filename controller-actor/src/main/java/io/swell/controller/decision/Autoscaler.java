@@ -185,6 +185,7 @@ public final class Autoscaler {
         long oldestReportMicros = load.oldestReportMicros(nowMicros);
         List<Change> changes = new ArrayList<>();
         for (Scaled next = deployments.next(); next != null; next = deployments.next()) {
+            next.state.watchBottleneck(next.load, next.running, nowMicros);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));
             if (decision.changesTarget()) {
                 changes.add(new Change(next.state.id(), decision));

@@ -46,6 +46,12 @@ public enum DecisionReason {
     POLICY_ANSWER_INVALID,
     /** Data has been missing for too long: the deployment has at least the replicas configured for that. */
     FALLBACK,
+    /** Replicas are taken away to see whether the answers stay. */
+    TRIES_FEWER,
+    /** More replicas are wanted, but they have brought no more answers. */
+    AT_BOTTLENECK,
+    /** Replicas are added to see whether the bottleneck is still there. */
+    TRIES_MORE,
     /** An operator paused scaling. */
     PAUSED,
     /** An operator set the number of replicas. */

@@ -2,9 +2,13 @@ package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
+import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.bottleneck.Totals;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.decision.Outcome.Memory;
+import io.swell.controller.load.DeploymentLoad;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -26,6 +30,7 @@ public final class DeploymentScaler {
     private final Overrides overrides;
     private final ArrayDeque<Decision> history = new ArrayDeque<>(1);
     private final int historyLength;
+    private final BottleneckWatch bottleneck = new BottleneckWatch();
 
     private DecisionRules rules;
     private LookBackWindow window;
@@ -61,6 +66,39 @@ public final class DeploymentScaler {
         window.sample(nowMicros, integralMicros);
     }
 
+    /** Notes the answers and their times, before a decision. */
+    void watchBottleneck(DeploymentLoad load, int running, long nowMicros) {
+        if (load.missingOngoing() > 0) {
+            bottleneck.interrupt();
+            return;
+        }
+        Totals totals = new Totals(
+                nowMicros,
+                load.arrivals(),
+                load.answers(),
+                load.waitedMicros(),
+                load.workedMicros(),
+                load.queued(),
+                load.ongoing() - load.queued(),
+                running);
+        bottleneck.watch(totals, experimentTerms(nowMicros));
+    }
+
+    /** Null if replicas may not be taken away to find a bottleneck. */
+    private BottleneckWatch.@Nullable Terms experimentTerms(long nowMicros) {
+        OverlayConfig overlays = rules.config().overlays();
+        if (!overlays.stopAtBottleneck() || overlays.recommendOnly() || overrides.order(nowMicros) != null) {
+            return null;
+        }
+        return new BottleneckWatch.Terms(
+                rules.slots(), overrides.rulesAt(nowMicros).bounds().lower(), queue.pauseMicros(rules.config()));
+    }
+
+    /** Whether more replicas bring more answers. */
+    public BottleneckWatch bottleneck() {
+        return bottleneck;
+    }
+
     /** Decides. */
     Decision decide(Observation seen) {
         window.sample(seen.nowMicros(), seen.integralMicros());
@@ -87,10 +125,11 @@ public final class DeploymentScaler {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Outcome outcome = overrides.apply(decided, target);
+        Outcome outcome = overrides.apply(decided, target, bottleneck.limit());
         Decision decision = outcome.decision();
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
+        dueMicros = Math.min(dueMicros, bottleneck.dueMicros(seen.nowMicros()));
         if (budget == null) {
             return carryOut(decision);
         }
@@ -165,7 +204,7 @@ public final class DeploymentScaler {
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
         return overrides
-                .apply(decider(now, seen, window.read(seen)).decide(), target)
+                .apply(decider(now, seen, window.read(seen)).decide(), target, bottleneck.limit())
                 .decision();
     }
 
@@ -211,9 +250,10 @@ public final class DeploymentScaler {
         window = window.seenThrough(LookBackWindow.of(changed));
         rules = DecisionRules.of(changed, slots, rules.intervalMicros());
         overrides.reconfigure(rules);
-        boolean recommended =
-                before.overlays().recommendOnly() && !changed.overlays().recommendOnly();
-        memory = new Memory(recommended ? target : memory.replicas(), ScalingDelay.NONE, RecentPeak.of(changed));
+        boolean wasOverridden = (before.overlays().recommendOnly()
+                        && !changed.overlays().recommendOnly())
+                || (before.overlays().stopAtBottleneck() && !changed.overlays().stopAtBottleneck());
+        memory = new Memory(wasOverridden ? target : memory.replicas(), ScalingDelay.NONE, RecentPeak.of(changed));
         dueMicros = nowMicros;
     }
 

@@ -2,6 +2,7 @@ package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.bottleneck.Limit;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
 import io.swell.shared.config.FallbackConfig;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * schedule         other bounds, before the decision
  * fallback         a minimum of replicas, when there has been no data for too long
+ * bottleneck       a maximum of replicas, with stop-at-bottleneck
  * manual order     paused, or a number of replicas
  * recommend-only   the target stays
  * </pre>
@@ -101,8 +103,9 @@ final class Overrides {
      * The outcome after all of them.
      *
      * @param target replicas the deployment has so far
+     * @param limit null unless replicas are limited because of a bottleneck
      */
-    Outcome apply(Outcome decided, int target) {
+    Outcome apply(Outcome decided, int target, @Nullable Limit limit) {
         Outcome outcome = fallBack(decided);
         Decision decision = outcome.decision();
         long now = decision.atMicros();
@@ -117,7 +120,23 @@ final class Overrides {
             Overridden by = new Overridden(decision, "", 0);
             return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, target, by));
         }
-        return outcome;
+        return rules.config().overlays().stopAtBottleneck() ? within(limit, outcome, target) : outcome;
+    }
+
+    /** The policy goes on from its own target, so that replicas return without a delay when the limit rises. */
+    private Outcome within(@Nullable Limit limit, Outcome outcome, int target) {
+        Decision decision = outcome.decision();
+        int most = limit == null ? Integer.MAX_VALUE : scheduled.bounds().clamp(limit.replicas());
+        if (limit == null || decision.target() <= most || decision.reason() == DecisionReason.FALLBACK) {
+            return outcome.with(decision.between(target, decision.target()));
+        }
+        DecisionReason reason =
+                switch (limit.phase()) {
+                    case FEWER -> DecisionReason.TRIES_FEWER;
+                    case HOLD -> DecisionReason.AT_BOTTLENECK;
+                    case MORE -> DecisionReason.TRIES_MORE;
+                };
+        return outcome.with(decision.override(reason, target, most, new Overridden(decision, "", 0)));
     }
 
     private Outcome fallBack(Outcome outcome) {

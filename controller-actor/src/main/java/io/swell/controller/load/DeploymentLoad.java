@@ -4,7 +4,9 @@ import static io.swell.shared.load.LoadCounters.ARRIVALS;
 import static io.swell.shared.load.LoadCounters.COMPLETIONS;
 import static io.swell.shared.load.LoadCounters.FAILURES;
 import static io.swell.shared.load.LoadCounters.LATE_WAITS;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
+import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.shared.id.DeploymentId;
@@ -62,6 +64,21 @@ public final class DeploymentLoad implements RequestCounts {
     /** Integral of ongoing requests since this controller started, in request-microseconds. */
     public long integralMicros(long nowMicros) {
         return loads.integralMicros(ordinal, nowMicros);
+    }
+
+    /** Requests that user code answered. */
+    public long answers() {
+        return loads.counted(ordinal, COMPLETIONS);
+    }
+
+    /** Time that requests have waited at handles, up to the same reports as the counters. */
+    public long waitedMicros() {
+        return loads.counted(ordinal, QUEUED_MICROS);
+    }
+
+    /** The same for their time at replicas. */
+    public long workedMicros() {
+        return loads.counted(ordinal, RUNNING_MICROS);
     }
 
     /** Requests that have failed since the last one that succeeded. */

@@ -1,8 +1,8 @@
 package io.swell.controller.load;
 
-import static io.swell.shared.load.LoadCounters.ARRIVALS;
 import static io.swell.shared.load.LoadCounters.COMPLETIONS;
 import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.shared.id.DeploymentId;
@@ -52,7 +52,7 @@ final class DeploymentLoads {
     private long[] completionsAtFailure = {};
     private long[] failuresInARow = {};
 
-    /** A column for each of the {@link LoadCounters}; those before the arrivals stay empty. */
+    /** A column for each of the {@link LoadCounters}; those of present values stay empty. */
     private final long[][] counters = new long[LoadCounters.REPORTED][0];
 
     /** The deployment of that name, if it is known. */
@@ -127,7 +127,7 @@ final class DeploymentLoads {
         countTimesArrival[ordinal] = 0;
         completionsAtFailure[ordinal] = 0;
         failuresInARow[ordinal] = 0;
-        for (int counter = ARRIVALS; counter < counters.length; counter++) {
+        for (int counter = QUEUED_MICROS; counter < counters.length; counter++) {
             counters[counter][ordinal] = 0;
         }
     }
@@ -248,7 +248,7 @@ final class DeploymentLoads {
         countTimesArrival = Arrays.copyOf(countTimesArrival, capacity);
         completionsAtFailure = Arrays.copyOf(completionsAtFailure, capacity);
         failuresInARow = Arrays.copyOf(failuresInARow, capacity);
-        for (int counter = ARRIVALS; counter < counters.length; counter++) {
+        for (int counter = QUEUED_MICROS; counter < counters.length; counter++) {
             counters[counter] = Arrays.copyOf(counters[counter], capacity);
         }
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * The last entry of each deployment of one process, in columns of primitives. An entry takes some 60 bytes; there are
+ * The last entry of each deployment of one process, in columns of primitives. An entry takes some 70 bytes; there are
  * as many as deployments times processes.
  *
  * <p>A process numbers its deployments itself. A snapshot may change these numbers; entries that it does not name are
@@ -40,6 +40,7 @@ final class ProcessRows {
     private int[] queued = {};
     private int[] ongoing = {};
     private long[] integral = {};
+    private long[] worked = {};
     private long[] arrived = {};
     private long[] arrivals = {};
 
@@ -111,6 +112,7 @@ final class ProcessRows {
         known.clear(row);
         mentioned.clear(row);
         integral[row] = 0;
+        worked[row] = 0;
         arrivals[row] = 0;
         Arrays.fill(counters, row * SHORT, (row + 1) * SHORT, 0);
     }
@@ -171,6 +173,10 @@ final class ProcessRows {
     /** Adds the growth since the held entry to the deployment's counters. */
     void count(LoadColumns columns, int entry, int row, DeploymentLoads loads) {
         loads.count(ordinal[row], ARRIVALS, columns.column(ARRIVALS)[entry] - arrivals[row]);
+        long growth = columns.column(QUEUED_MICROS)[entry] + columns.column(RUNNING_MICROS)[entry] - integral[row];
+        long workedGrowth = Math.max(0, Math.min(growth, columns.column(RUNNING_MICROS)[entry] - worked[row]));
+        loads.count(ordinal[row], QUEUED_MICROS, growth - workedGrowth);
+        loads.count(ordinal[row], RUNNING_MICROS, workedGrowth);
         boolean isKnown = known.get(row);
         for (int i = 0; i < SHORT; i++) {
             long reported = columns.column(COMPLETIONS + i)[entry];
@@ -183,6 +189,7 @@ final class ProcessRows {
         queued[row] = (int) columns.column(QUEUED)[entry];
         ongoing[row] = queued[row] + (int) columns.column(RUNNING)[entry];
         integral[row] = columns.column(QUEUED_MICROS)[entry] + columns.column(RUNNING_MICROS)[entry];
+        worked[row] = columns.column(RUNNING_MICROS)[entry];
         arrived[row] = nowMicros;
         arrivals[row] = columns.column(ARRIVALS)[entry];
         for (int i = 0; i < SHORT; i++) {
@@ -216,6 +223,7 @@ final class ProcessRows {
         queued = Arrays.copyOf(queued, capacity);
         ongoing = Arrays.copyOf(ongoing, capacity);
         integral = Arrays.copyOf(integral, capacity);
+        worked = Arrays.copyOf(worked, capacity);
         arrived = Arrays.copyOf(arrived, capacity);
         arrivals = Arrays.copyOf(arrivals, capacity);
         counters = Arrays.copyOf(counters, capacity * SHORT);

@@ -69,6 +69,9 @@ public final class DecisionText {
         return switch (decision.reason()) {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
+            case TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE ->
+                because() + "; otherwise it would have " + overridden.decision().target()
+                        + (isShort ? "" : ": " + rest);
             case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
             default ->
                 because() + remaining(overridden.remainingMicros()) + "; otherwise it would "
@@ -141,6 +144,9 @@ public final class DecisionText {
             case FALLBACK ->
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
+            case TRIES_FEWER -> "tries whether fewer replicas answer as many requests" + setting("stop-at-bottleneck");
+            case AT_BOTTLENECK -> "more replicas brought no more answers" + setting("stop-at-bottleneck");
+            case TRIES_MORE -> "tries whether more replicas answer more requests" + setting("stop-at-bottleneck");
             case PAUSED -> "paused by hand";
             case SCALED_BY_HAND -> "scaled by hand";
             case RECOMMENDS_ONLY -> "recommend-only is on";

@@ -25,7 +25,7 @@ import java.util.OptionalInt;
  * @param slo promised waiting time
  * @param panicWindow settings of the policy of that name
  * @param targetTracking settings of the policy of that name
- * @param overlays {@code schedule}, {@code recommend-only} and {@code fallback}, which override decisions
+ * @param overlays {@code schedule}, {@code recommend-only}, {@code fallback} and {@code stop-at-bottleneck}, which override decisions
  * @param downscaleToRecentPeak whether a downscale goes no further than to the most replicas wanted within its delay
  * @param backlog settings for workers and scale targets
  */

@@ -15,14 +15,24 @@ import java.util.stream.Collectors;
  * @param schedule windows of time with other bounds, in order of name
  * @param recommendOnly whether decisions are only reported and not carried out
  * @param fallback fewest replicas while the load is unknown; empty to keep the present ones
+ * @param stopAtBottleneck whether replicas that bring no more answers are taken away
  */
-public record OverlayConfig(List<ScheduleWindow> schedule, boolean recommendOnly, Optional<FallbackConfig> fallback) {
+public record OverlayConfig(
+        List<ScheduleWindow> schedule,
+        boolean recommendOnly,
+        Optional<FallbackConfig> fallback,
+        boolean stopAtBottleneck) {
 
     /** Overrides nothing. */
     public static final OverlayConfig NONE = new OverlayConfig(List.of(), false, Optional.empty());
 
     public OverlayConfig {
         schedule = List.copyOf(schedule);
+    }
+
+    /** Without {@code stop-at-bottleneck}. */
+    public OverlayConfig(List<ScheduleWindow> schedule, boolean recommendOnly, Optional<FallbackConfig> fallback) {
+        this(schedule, recommendOnly, fallback, false);
     }
 
     /** The schedule as configurations write it. */
@@ -64,7 +74,8 @@ public record OverlayConfig(List<ScheduleWindow> schedule, boolean recommendOnly
         Optional<List<ScheduleWindow>> schedule = ScheduleWindow.readAll(autoscaling.section("schedule"));
         Optional<Optional<FallbackConfig>> fallback = FallbackConfig.read(autoscaling.section("fallback"));
         boolean recommendOnly = autoscaling.read("recommend-only", ValueType.TRUTH);
-        return schedule.flatMap(
-                windows -> fallback.map(replicas -> new OverlayConfig(windows, recommendOnly, replicas)));
+        boolean stopAtBottleneck = autoscaling.read("stop-at-bottleneck", ValueType.TRUTH);
+        return schedule.flatMap(windows ->
+                fallback.map(replicas -> new OverlayConfig(windows, recommendOnly, replicas, stopAtBottleneck)));
     }
 }

@@ -29,6 +29,7 @@ final class SwellScaler implements Scaler {
     private final TickSchedule ticks;
     private long nextTickMicros;
     private double newsAt = NO_NEWS;
+    private boolean hasBottleneck;
 
     /** @param startMillis time of day at second 0, in milliseconds since 1970 */
     SwellScaler(SwellPolicy policy, long startMillis, int handles, SimulatedPool pool, Witness witness) {
@@ -74,6 +75,10 @@ final class SwellScaler implements Scaler {
         for (Autoscaler.Change change : autoscaler.decide(nowMicros)) {
             Decision decision = change.decision();
             witness.decided(now, decision.before(), decision.target(), () -> DecisionText.of(decision));
+        }
+        if (hasBottleneck != autoscaler.of(id).bottleneck().finding().isPresent()) {
+            hasBottleneck = !hasBottleneck;
+            witness.diagnosed(now, hasBottleneck);
         }
         if (ticks.mustBeSet(autoscaler.dueMicros())) {
             nextTickMicros = ticks.set(autoscaler.dueMicros());

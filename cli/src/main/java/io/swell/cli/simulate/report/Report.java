@@ -1,6 +1,7 @@
 package io.swell.cli.simulate.report;
 
 import io.swell.cli.text.Figures;
+import io.swell.simulator.Backend;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.bound.LowerBound;
@@ -36,7 +37,7 @@ public record Report(
     public String heading() {
         return String.format(
                 Locale.ROOT,
-                "%s: %s; %d slots, cold start %s, SLO %s, %d warm, %d..%d replicas, seed %d",
+                "%s: %s; %d slots, cold start %s, SLO %s, %d warm, %d..%d replicas%s, seed %d",
                 files.stream().map(Path::toString).collect(Collectors.joining(" ")),
                 trace.summary(),
                 conditions.slots(),
@@ -45,6 +46,9 @@ public record Report(
                 conditions.bounded(conditions.warmReplicas()),
                 conditions.minReplicas(),
                 conditions.maxReplicas(),
+                conditions.backend().equals(Backend.UNLIMITED)
+                        ? ""
+                        : ", bottleneck of " + conditions.backend().capacity(),
                 seed);
     }
 

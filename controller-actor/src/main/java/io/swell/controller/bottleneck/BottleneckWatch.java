@@ -1,0 +1,132 @@
+package io.swell.controller.bottleneck;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches whether more requests at once bring one deployment more answers. It always looks for {@link Evidence}. With
+ * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}. One thread only.
+ */
+public final class BottleneckWatch {
+
+    private static final long WINDOW_MICROS = 5_000_000;
+
+    /** Shorter, so that an experiment notices a fall soon. */
+    private static final long EXPERIMENT_WINDOW_MICROS = 1_500_000;
+
+    /** The time over which response times are averaged, and after which a finding is checked. */
+    private static final double RECENT_SECONDS = 20;
+
+    /**
+     * What an experiment may do.
+     *
+     * @param slots of a replica
+     * @param leastReplicas that the deployment must keep
+     * @param pauseMicros least time between two changes
+     */
+    public record Terms(int slots, int leastReplicas, long pauseMicros) {}
+
+    private final Windows windows = new Windows();
+    private final Suspicion suspicion = new Suspicion();
+
+    private @Nullable Finding finding;
+    private @Nullable Experiment experiment;
+    private long windowMicros;
+
+    /**
+     * Takes in the totals before a decision.
+     *
+     * @param terms null if no experiment may run
+     */
+    public void watch(Totals now, @Nullable Terms terms) {
+        if (terms == null) {
+            experiment = null;
+        } else {
+            suspicion.watch(now);
+        }
+        int closed = windows.add(now, experiment == null ? WINDOW_MICROS : EXPERIMENT_WINDOW_MICROS);
+        if (closed == 0) {
+            return;
+        }
+        windowMicros = now.atMicros();
+        if (experiment != null && terms != null) {
+            // The earlier of two windows is from before a change of replicas.
+            experiment.watch(windows.newest(closed), now.replicas(), terms.pauseMicros() / 1e6);
+            follow(experiment);
+            return;
+        }
+        finding = finding == null ? Evidence.in(windows).orElse(null) : checked(finding);
+        if (terms != null) {
+            for (int age = closed - 1; age >= 0; age--) {
+                suspicion.watch(windows.get(age));
+            }
+            considerExperiment(terms);
+        }
+    }
+
+    /** The finding with the present numbers; null if it is no longer true. */
+    private @Nullable Finding checked(Finding earlier) {
+        Window present = windows.lasting(RECENT_SECONDS);
+        if (present.answers() == 0) {
+            return present.atOnce() > earlier.fewer().atOnce() ? earlier : null;
+        }
+        Finding renewed = new Finding(earlier.fewer(), present);
+        if (renewed.isLikely()) {
+            return renewed;
+        }
+        boolean isStillFull =
+                present.hasQueue() && Math.abs(present.rate() / earlier.more().rate() - 1) < 0.2;
+        return isStillFull ? earlier : null;
+    }
+
+    private void considerExperiment(Terms terms) {
+        int count = windows.countFor(RECENT_SECONDS, Experiment.STEP_ANSWERS);
+        if (count == 0) {
+            return;
+        }
+        Window present = windows.newest(count);
+        boolean isWorthIt = finding != null || suspicion.arises(present);
+        if (isWorthIt && Experiment.firstCut(present, terms.slots()) >= Math.max(1, terms.leastReplicas())) {
+            double knee = finding == null ? present.atOnce() : finding.knee();
+            experiment = new Experiment(present, knee, terms.slots(), terms.leastReplicas());
+        }
+    }
+
+    private void follow(Experiment running) {
+        if (running.isOver()) {
+            suspicion.refute(running.reference());
+            windows.clear();
+            finding = null;
+            experiment = null;
+        } else if (running.proof() != null) {
+            finding = running.proof();
+        }
+    }
+
+    /** The totals lack the load of a process that does not report. */
+    public void interrupt() {
+        windows.interrupt();
+    }
+
+    /** The bottleneck that the deployment has now. */
+    public Optional<Finding> finding() {
+        return Optional.ofNullable(finding);
+    }
+
+    /** Null while no experiment runs. */
+    public @Nullable Limit limit() {
+        return experiment == null ? null : experiment.limit();
+    }
+
+    /** The last 20 s or more; empty if they had no answer, or are long ago. */
+    public Optional<Window> recent(long nowMicros) {
+        Window recent = windows.lasting(RECENT_SECONDS);
+        boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * RECENT_SECONDS;
+        return recent.answers() == 0 || isOld ? Optional.empty() : Optional.of(recent);
+    }
+
+    /** When to watch again though no report comes, so that a finding ends with its load. */
+    public long dueMicros(long nowMicros) {
+        return finding == null && experiment == null ? Long.MAX_VALUE : nowMicros + WINDOW_MICROS;
+    }
+}

@@ -1,0 +1,246 @@
+package io.swell.controller.bottleneck;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches for the fewest replicas that give all answers, and keeps a deployment there.
+ *
+ * <pre>
+ * FEWER  take replicas away while the answers stay; bisect once they fall
+ * HOLD   keep that number and a margin
+ * MORE   add replicas; back to HOLD if the answers stay, over if they rise twice
+ * </pre>
+ *
+ * A fall ends a step as soon as it is beyond chance, so that a false suspicion costs seconds.
+ */
+final class Experiment {
+
+    /** Least time and answers for a comparison, which then has a standard error of 7 %. */
+    static final double STEP_SECONDS = 10;
+
+    static final int STEP_ANSWERS = 400;
+
+    private static final double HOLD_SECONDS = 45;
+
+    /** Tries last 10, 20, 40, 80 and 160 s in turn, so that replicas that are slow at first get their chance. */
+    private static final int TRY_LENGTHS = 5;
+
+    /** Without a queue for so long, the limit holds nothing back. */
+    private static final double CALM_SECONDS = 20;
+
+    private final int slots;
+    private final int least;
+
+    private Limit.Phase phase = Limit.Phase.FEWER;
+    private int limit;
+    private boolean isOver;
+
+    /** The time with which answers are compared. */
+    private Window reference;
+
+    /** The fewest replicas known to give the reference's answers. */
+    private int enough;
+
+    /** The most replicas known not to. */
+    private int tooFew;
+
+    private @Nullable Finding proof;
+
+    /** Since the present step took effect, and its part since the last comparison. */
+    private Window step = Window.EMPTY;
+
+    private Window recent = Window.EMPTY;
+    private double settledSeconds;
+
+    /** The latest time without a queue. */
+    private Window calm = Window.EMPTY;
+
+    private int tries;
+    private boolean triedWithSuccess;
+
+    /** Whether the bottleneck seems to have changed since the last search. */
+    private boolean hasShifted;
+
+    /**
+     * Begins with a step to fewer replicas.
+     *
+     * @param knee requests at once that probably suffice
+     * @param least replicas that the deployment must keep
+     */
+    Experiment(Window present, double knee, int slots, int least) {
+        this.slots = slots;
+        this.least = Math.max(1, least);
+        this.reference = present;
+        this.enough = (int) Math.ceil(present.atOnce() / slots);
+        this.limit = Math.max(this.least, Math.min(firstCut(present, slots), (int) Math.ceil(knee / slots)));
+    }
+
+    /** The replicas that leave two thirds of the busy slots: a smaller step would drown in noise. */
+    static int firstCut(Window present, int slots) {
+        return (int) (0.67 * present.atOnce() / slots);
+    }
+
+    Limit limit() {
+        return new Limit(limit, phase);
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    Window reference() {
+        return reference;
+    }
+
+    /** Null until answers have stayed with fewer replicas. */
+    @Nullable
+    Finding proof() {
+        return proof;
+    }
+
+    /**
+     * Takes in a window.
+     *
+     * @param replicas that run now
+     * @param pauseSeconds least time between two changes of their number
+     */
+    void watch(Window window, int replicas, double pauseSeconds) {
+        calm = window.hasQueue() ? Window.EMPTY : calm.plus(window);
+        if (calm.seconds() >= CALM_SECONDS) {
+            isOver = !isLike(calm, reference); // the load has fallen, or the bottleneck is gone
+            calm = Window.EMPTY;
+        }
+        if (isOver || !hasSettled(window, replicas)) {
+            return;
+        }
+        step = step.plus(window);
+        recent = recent.plus(window);
+
+        switch (phase) {
+            case FEWER -> judgeFewer(pauseSeconds);
+            case HOLD -> judgeHold(pauseSeconds);
+            case MORE -> judgeMore(pauseSeconds);
+        }
+    }
+
+    /** Windows count once the replicas have started or drained, and the requests of the time before have ended. */
+    private boolean hasSettled(Window window, int replicas) {
+        boolean awaitsReplicas = phase == Limit.Phase.MORE ? replicas <= enough : replicas < limit;
+        if (window.hasQueue() && (awaitsReplicas || window.atOnce() > 1.1 * limit * slots)) {
+            settledSeconds = 0;
+            return false;
+        }
+        boolean hasSettled = settledSeconds >= Math.max(1, reference.work());
+        settledSeconds += window.seconds();
+        return hasSettled;
+    }
+
+    private void judgeFewer(double pauseSeconds) {
+        boolean isComplete = step.has(Math.max(STEP_SECONDS, pauseSeconds), STEP_ANSWERS);
+        if (!step.hasQueue()) {
+            isOver = isComplete; // nothing was taken from the requests, so nothing is learned
+        } else if (step.fellBelow(0.9, reference) || (isComplete && step.rate() < tolerated() * reference.rate())) {
+            answersFell();
+        } else if (isComplete) {
+            answersStayed();
+        }
+    }
+
+    private double tolerated() {
+        return 1 - Math.max(0.04, 2 * step.noise(reference));
+    }
+
+    private void answersFell() {
+        tooFew = limit;
+        if (proof != null) {
+            search();
+        } else if (limit < firstCut(reference, slots)) {
+            begin(Limit.Phase.FEWER, firstCut(reference, slots));
+        } else {
+            isOver = true;
+        }
+    }
+
+    private void answersStayed() {
+        if (proof == null || step.atOnce() < proof.fewer().atOnce()) {
+            proof = new Finding(step, proof == null ? reference : proof.more());
+        }
+        if (reference.fellBelow(0.9, step)) {
+            reference = step; // the overload had cost answers
+        }
+        enough = limit;
+        search();
+    }
+
+    private void search() {
+        int next = Math.max(least, tooFew == 0 ? enough * 2 / 3 : (enough + tooFew) / 2);
+        if (next <= tooFew || enough - next < Math.max(1, enough / 8)) {
+            hasShifted = false;
+            begin(Limit.Phase.HOLD, enough + Math.max(1, enough / 8));
+        } else {
+            begin(Limit.Phase.FEWER, next);
+        }
+    }
+
+    private void judgeHold(double pauseSeconds) {
+        if (recent.has(STEP_SECONDS, STEP_ANSWERS)) {
+            boolean hasChanged = !isLike(recent, reference);
+            if (recent.hasQueue() && (hasChanged || step.seconds() >= Math.max(HOLD_SECONDS, pauseSeconds))) {
+                hasShifted |= hasChanged;
+                reference = hasChanged ? recent : step;
+                triedWithSuccess = false;
+                tryMore(hasChanged ? limit : Math.max(1, limit / 3));
+            }
+            recent = Window.EMPTY;
+        }
+    }
+
+    private static boolean isLike(Window one, Window other) {
+        return !one.fellBelow(0.8, other) && (one.answers() == 0 || !other.fellBelow(0.8, one));
+    }
+
+    private void tryMore(int more) {
+        enough = limit;
+        begin(Limit.Phase.MORE, limit + more);
+    }
+
+    private void judgeMore(double pauseSeconds) {
+        if (!recent.has(Math.max(STEP_SECONDS, pauseSeconds), STEP_ANSWERS)) {
+            return;
+        }
+        double possible = Math.max(1.1, recent.atOnce() / reference.atOnce());
+        double needed = Math.max(Math.sqrt(possible), 1 + 2.5 * recent.noise(reference));
+        if (recent.rate() >= needed * reference.rate()) {
+            answersRose();
+        } else if (step.seconds() >= STEP_SECONDS * (1 << (tries % TRY_LENGTHS))) {
+            tryFailed();
+        }
+        recent = Window.EMPTY;
+    }
+
+    private void answersRose() {
+        isOver = triedWithSuccess || !recent.hasQueue();
+        triedWithSuccess = true;
+        hasShifted = true;
+        reference = recent;
+        tryMore(limit);
+    }
+
+    private void tryFailed() {
+        tries++;
+        if (hasShifted) {
+            tooFew = 0;
+            search();
+        } else {
+            begin(Limit.Phase.HOLD, enough);
+        }
+    }
+
+    private void begin(Limit.Phase next, int replicas) {
+        phase = next;
+        limit = replicas;
+        step = Window.EMPTY;
+        recent = Window.EMPTY;
+        settledSeconds = 0;
+    }
+}

@@ -1,0 +1,74 @@
+package io.swell.controller.bottleneck;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says when an experiment is worth its price without {@link Evidence}: the requests at once have grown, however slowly,
+ * and the answers have not followed.
+ *
+ * <p>That alone is true of heavier requests too. But load that ignores the answers piles up before a bottleneck, which is
+ * evidence. So only load that waits for answers needs suspicion: a backlog, or callers in a loop.
+ */
+final class Suspicion {
+
+    /** The requests at once settle within about this time: after they got heavier, or while a policy adds replicas. */
+    private static final double SETTLING_SECONDS = 60;
+
+    /** Such a slowdown is suspect with any load, such as callers that pause between their calls. */
+    private static final double GROSS_SLOWDOWN = 10;
+
+    /** The latest time at which more requests at once still brought more answers; null before the first. */
+    private @Nullable Window healthy;
+
+    private double settlingSeconds;
+    private double saturatedSeconds;
+
+    /** Whether the load has waited for answers from the start, so that there is no lighter time to compare with. */
+    private boolean isUntested = true;
+
+    private int steadyOngoing;
+    private long steadySinceMicros;
+    private double steadySeconds;
+
+    /** Callers in a loop keep the ongoing requests constant. With random arrivals they vary by their square root. */
+    void watch(Totals now) {
+        int ongoing = now.queued() + now.working();
+        if (Math.abs(ongoing - steadyOngoing) > Math.sqrt(steadyOngoing) / 2) {
+            steadyOngoing = ongoing;
+            steadySinceMicros = now.atMicros();
+        }
+        steadySeconds = (now.atMicros() - steadySinceMicros) / 1e6;
+    }
+
+    /** Answers that fall although no fewer requests run show that requests got heavier. */
+    void watch(Window latest) {
+        saturatedSeconds = latest.isSaturated() ? saturatedSeconds + latest.seconds() : 0;
+        boolean gotHeavier = healthy != null && latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
+        settlingSeconds = gotHeavier ? SETTLING_SECONDS : Math.max(0, settlingSeconds - latest.seconds());
+    }
+
+    boolean arises(Window present) {
+        boolean waitsForAnswers = present.isSaturated() || steadySeconds >= 0.75 * present.seconds();
+        isUntested &= waitsForAnswers;
+        if (isUntested && (!present.hasQueue() || saturatedSeconds >= SETTLING_SECONDS)) {
+            return true;
+        }
+        if (healthy == null) {
+            healthy = present;
+        }
+        Finding finding = new Finding(healthy, present);
+        if (settlingSeconds == 0 && finding.isCertain(waitsForAnswers ? 1 : GROSS_SLOWDOWN)) {
+            return true;
+        }
+        if (settlingSeconds > 0 || present.work() <= healthy.work() || present.atOnce() < healthy.atOnce()) {
+            healthy = present;
+        }
+        return false;
+    }
+
+    /** An experiment has shown that this time was healthy. */
+    void refute(Window time) {
+        healthy = time;
+        isUntested = false;
+    }
+}

@@ -1,0 +1,31 @@
+package io.swell.controller.bottleneck;
+
+/**
+ * What has been reported of one deployment up to an instant. The first four values after the time never fall.
+ *
+ * @param answers requests that user code answered
+ * @param waitedMicros time that all requests have waited for a replica
+ * @param workedMicros time that all requests have spent at replicas
+ * @param queued requests that wait now
+ * @param working requests at replicas now
+ * @param replicas that run now
+ */
+public record Totals(
+        long atMicros,
+        long arrivals,
+        long answers,
+        long waitedMicros,
+        long workedMicros,
+        int queued,
+        int working,
+        int replicas) {
+
+    /** Whether so many requests wait that the slots, and not the callers, set how many are worked on. */
+    boolean isSaturated() {
+        return queued >= Math.max(3, working / 2);
+    }
+
+    boolean hasNewsSince(Totals earlier) {
+        return arrivals != earlier.arrivals || answers != earlier.answers || workedMicros != earlier.workedMicros;
+    }
+}

@@ -1,0 +1,79 @@
+package io.swell.controller.bottleneck;
+
+/**
+ * What one deployment did during some time. Means follow from Little's law, so no request is timed.
+ *
+ * @param waitedSeconds of all requests together, as is {@code workedSeconds}
+ * @param isSaturated whether many requests waited all the time
+ */
+public record Window(
+        double seconds, long arrivals, long answers, double waitedSeconds, double workedSeconds, boolean isSaturated) {
+
+    public static final Window EMPTY = new Window(0, 0, 0, 0, 0, true);
+
+    static Window between(Totals from, Totals to, boolean isSaturated) {
+        return new Window(
+                (to.atMicros() - from.atMicros()) / 1e6,
+                to.arrivals() - from.arrivals(),
+                to.answers() - from.answers(),
+                (to.waitedMicros() - from.waitedMicros()) / 1e6,
+                (to.workedMicros() - from.workedMicros()) / 1e6,
+                isSaturated);
+    }
+
+    Window plus(Window other) {
+        return new Window(
+                seconds + other.seconds,
+                arrivals + other.arrivals,
+                answers + other.answers,
+                waitedSeconds + other.waitedSeconds,
+                workedSeconds + other.workedSeconds,
+                isSaturated && other.isSaturated);
+    }
+
+    /** Answers per second. */
+    public double rate() {
+        return answers / seconds;
+    }
+
+    /** Requests at replicas, on average. */
+    public double atOnce() {
+        return workedSeconds / seconds;
+    }
+
+    /** Seconds at a replica for each answer. */
+    public double work() {
+        return workedSeconds / answers;
+    }
+
+    /** Seconds of waiting for each answer. */
+    public double waiting() {
+        return waitedSeconds / answers;
+    }
+
+    double ongoing() {
+        return (waitedSeconds + workedSeconds) / seconds;
+    }
+
+    /** Whether more slots would have been used. */
+    boolean hasQueue() {
+        return waitedSeconds > 0.1 * workedSeconds;
+    }
+
+    /** Whether it is long enough, also compared with its requests: answers lag behind a change by their duration. */
+    boolean has(double leastSeconds, int leastAnswers) {
+        return answers >= leastAnswers && seconds >= Math.max(leastSeconds, 4 * work());
+    }
+
+    /** The relative standard error of a ratio of both windows' rates, if answers come at random. */
+    double noise(Window other) {
+        return Math.sqrt(1.0 / Math.max(1, answers) + 1.0 / Math.max(1, other.answers));
+    }
+
+    /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
+    boolean fellBelow(double share, Window other) {
+        double expected = other.rate() * seconds;
+        double variance = expected * (1 + seconds / other.seconds);
+        return answers < Math.min(share * expected, expected - 3 * Math.sqrt(variance));
+    }
+}

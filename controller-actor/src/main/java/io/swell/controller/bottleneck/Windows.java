@@ -1,0 +1,113 @@
+package io.swell.controller.bottleneck;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cuts a deployment's past into {@link Window}s at the arrival of reports. A window ends after some seconds, and when the
+ * number of replicas or the saturation changes. It never ends because of the requests at once: long requests raise that
+ * number, so windows chosen by it would show a bottleneck in any load.
+ */
+final class Windows {
+
+    private static final int MOST = 48;
+    private static final int USUAL_ANSWERS = 30;
+    private static final long LONGEST_MICROS = 30_000_000;
+
+    /** Newest first. */
+    private final List<Window> closed = new ArrayList<>(0);
+
+    private @Nullable Totals start;
+    private @Nullable Totals last;
+    private boolean isSaturated;
+
+    /**
+     * Takes in the present totals, and returns how many windows they closed.
+     *
+     * @param usualMicros length of a window that has enough answers
+     */
+    int add(Totals now, long usualMicros) {
+        if (start == null || last == null) {
+            begin(now);
+            return 0;
+        }
+        boolean isIdle = now.queued() + now.working() == 0;
+        if (now.atMicros() == last.atMicros() || !(isIdle || now.hasNewsSince(last))) {
+            return 0;
+        }
+        int ended = 0;
+        boolean changed = now.replicas() != last.replicas() || now.isSaturated() != last.isSaturated();
+        if (changed && last.atMicros() > start.atMicros()) {
+            close(start, last);
+            ended++;
+        }
+        isSaturated &= now.isSaturated();
+        last = now;
+        long micros = now.atMicros() - start.atMicros();
+        boolean hasAnswers = now.answers() - start.answers() >= USUAL_ANSWERS;
+        if (changed || micros >= (hasAnswers ? usualMicros : LONGEST_MICROS)) {
+            close(start, now);
+            ended++;
+        }
+        return ended;
+    }
+
+    private void begin(Totals at) {
+        start = at;
+        last = at;
+        isSaturated = at.isSaturated();
+    }
+
+    private void close(Totals from, Totals to) {
+        closed.add(0, Window.between(from, to, isSaturated));
+        if (closed.size() > MOST) {
+            closed.remove(MOST);
+        }
+        begin(to);
+    }
+
+    /** Drops the open window, whose counts are incomplete. */
+    void interrupt() {
+        start = null;
+    }
+
+    void clear() {
+        closed.clear();
+    }
+
+    int size() {
+        return closed.size();
+    }
+
+    /** @param age 0 for the newest */
+    Window get(int age) {
+        return closed.get(age);
+    }
+
+    /** How many of the newest windows together have so many seconds and answers; 0 if all of them do not. */
+    int countFor(double seconds, int answers) {
+        Window sum = Window.EMPTY;
+        for (int age = 0; age < closed.size(); age++) {
+            sum = sum.plus(closed.get(age));
+            if (sum.has(seconds, answers)) {
+                return age + 1;
+            }
+        }
+        return 0;
+    }
+
+    /** The sum of the newest windows. */
+    Window newest(int count) {
+        return closed.stream().limit(count).reduce(Window.EMPTY, Window::plus);
+    }
+
+    /** The newest windows that last so long together, or all of them. */
+    Window lasting(double seconds) {
+        Window sum = Window.EMPTY;
+        for (int age = 0; age < closed.size() && sum.seconds() < seconds; age++) {
+            sum = sum.plus(closed.get(age));
+        }
+        return sum;
+    }
+}

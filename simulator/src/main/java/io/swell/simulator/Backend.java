@@ -1,0 +1,52 @@
+package io.swell.simulator;
+
+import java.util.PriorityQueue;
+
+/**
+ * What the handlers of all replicas share, such as a database. It works on some requests at a time. Others wait for it in
+ * order of arrival, and keep their replica's slot meanwhile.
+ *
+ * @param capacity requests that it works on at a time
+ * @param untilSeconds from then on it has no limit
+ */
+public record Backend(int capacity, double untilSeconds) {
+
+    public static final Backend UNLIMITED = new Backend(Integer.MAX_VALUE, 0);
+
+    public Backend {
+        if (capacity < 1) {
+            throw new IllegalArgumentException("capacity must be at least 1, was: " + capacity);
+        }
+    }
+
+    /** One whose limit stays. */
+    public static Backend of(int capacity) {
+        return new Backend(capacity, Double.POSITIVE_INFINITY);
+    }
+
+    /** Its state in a new run. */
+    public Places places() {
+        return new Places();
+    }
+
+    /** The places that requests have or are promised. */
+    public final class Places {
+
+        private final PriorityQueue<Double> freeAt = new PriorityQueue<>();
+
+        private Places() {}
+
+        /** Returns when a request ends. Calls come in order of time. */
+        public double serve(double now, double seconds) {
+            if (now >= untilSeconds) {
+                return now + seconds;
+            }
+            while (!freeAt.isEmpty() && freeAt.element() <= now) {
+                freeAt.remove();
+            }
+            double begins = freeAt.size() < capacity ? now : Math.min(freeAt.remove(), untilSeconds);
+            freeAt.add(begins + seconds);
+            return begins + seconds;
+        }
+    }
+}
