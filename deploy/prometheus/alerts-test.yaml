@@ -91,6 +91,34 @@ tests:
           - { labels: '{alertname="SwellPromiseBroken", job="staging", deployment="shop"}', value: 1 }
           - { labels: '{alertname="SwellRequestsFail", job="staging", deployment="shop"}', value: 1 }
 
+  - name: jobs that die alert for an hour, also across a fail-over, and old ones do not
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x90 }
+      - { series: 'swell_jobs_dead{job="live", instance="a", deployment="mail"}', values: 0x9 stale }
+      - { series: 'swell_jobs_dead{job="live", instance="b", deployment="mail"}', values: _x10 3x80 }
+      - { series: 'swell_jobs_dead{job="live", instance="b", deployment="old"}', values: 40x90 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="SwellJobsDie", job="live", deployment="mail"}', value: 1 }
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 80m
+        exp_samples: []
+
+  - name: a stall alerts, and a restart of the queue's server does not
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_jobs_stalled{job="live", deployment="mail"}', values: 0 1x29 }
+      - { series: 'swell_jobs_stalled{job="live", deployment="images"}', values: 0x6 1x3 0x20 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="SwellJobsStalled", job="live", deployment="mail"}', value: 1 }
+
   - name: the other alerts name their cluster
     interval: 1m
     input_series:

@@ -47,6 +47,22 @@ groups:
           summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.deployment }} fail.'
           description: The label outcome shows the kind of failure. Look at the log of the nodes that run it for handler_failed, and at load and max-replicas for timeout and queue_full.
 
+      - alert: SwellJobsDie
+        expr: max by (cluster, namespace, job, deployment) (swell_jobs_dead) > min by (cluster, namespace, job, deployment) (min_over_time(swell_jobs_dead[1h]))
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: Jobs of {{ $labels.deployment }} were given up in the last hour; {{ $value }} are dead now.
+          description: Read their errors in the queue, remove the cause, and run them again as docs/workers.md says.
+
+      - alert: SwellJobsStalled
+        expr: swell_jobs_stalled == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: Some or all jobs of {{ $labels.deployment }} do not move.
+          description: Run "./swell status {{ $labels.deployment }}", which names the cause, such as a server that only reads or a partition that is stuck.
+
       - alert: SwellUnknownDeployment
         expr: sum by (cluster, namespace, job, instance) (rate(swell_requests_total{deployment="(unknown)"}[5m])) > 0
         for: 5m

@@ -8,7 +8,9 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.OrderAnswer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Manual orders, which override a deployment's policy. An order holds until its time is over or the deployment is
@@ -17,16 +19,22 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Every method returns the new target. It fails with an {@link IllegalArgumentException} if the controller refuses
  * the order, and with a {@code TimeoutException} if the controller does not answer in time: the order may have been
- * carried out then, and can be repeated.
+ * carried out then, and can be repeated. While there is no controller, as right after the start, an order waits up to 30 s
+ * for one. Orders of one process are sent one after the other.
  */
 public final class ScalingOrders {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
+    private static final Duration CONTROLLER_LIMIT = Duration.ofSeconds(30);
+
     private final ControllerClient controller;
+    private final ControllerClient patient;
+    private CompletionStage<?> lastOrder = CompletableFuture.completedFuture(null);
 
     ScalingOrders(ActorSystem<?> system, ActorRef<ControllerCommand> controller) {
         this.controller = new ControllerClient(system, controller, ANSWER_LIMIT);
+        this.patient = new ControllerClient(system, controller, CONTROLLER_LIMIT);
     }
 
     /**
@@ -35,12 +43,12 @@ public final class ScalingOrders {
      * @param duration for how long, from 1s to 366d; empty until it is resumed
      */
     public CompletionStage<Integer> pause(String deployment, Optional<Duration> duration) {
-        return controller.pause(new DeploymentId(deployment), duration).thenApply(ScalingOrders::targetOf);
+        return give(deployment, id -> controller.pause(id, duration));
     }
 
     /** Ends a manual order. Decisions continue from the present replicas, and delays start over. */
     public CompletionStage<Integer> resume(String deployment) {
-        return controller.resume(new DeploymentId(deployment)).thenApply(ScalingOrders::targetOf);
+        return give(deployment, controller::resume);
     }
 
     /**
@@ -50,9 +58,20 @@ public final class ScalingOrders {
      * @param duration for how long, from 1s to 366d; empty until it is resumed
      */
     public CompletionStage<Integer> scale(String deployment, int replicas, Optional<Duration> duration) {
-        return controller
-                .scale(new DeploymentId(deployment), replicas, duration)
-                .thenApply(ScalingOrders::targetOf);
+        return give(deployment, id -> controller.scale(id, replicas, duration));
+    }
+
+    /** An order is sent only once, so a question that can be repeated finds the controller first. */
+    private synchronized CompletionStage<Integer> give(
+            String deployment, Function<DeploymentId, CompletionStage<OrderAnswer>> order) {
+        DeploymentId id = new DeploymentId(deployment);
+        CompletionStage<?> found = patient.deployment(id);
+        CompletionStage<OrderAnswer> answer = lastOrder
+                .handle((result, failure) -> true)
+                .thenCompose(earlierEnded -> found)
+                .thenCompose(status -> order.apply(id));
+        lastOrder = answer;
+        return answer.thenApply(ScalingOrders::targetOf);
     }
 
     private static int targetOf(OrderAnswer answer) {

@@ -62,6 +62,7 @@ public final class Swell implements Extension {
     private final ActorSystem<?> system;
     private final SwellSettings settings;
     private final ProcessParts parts;
+    private final ScalingOrders orders;
 
     private Swell(ActorSystem<?> system, SwellSettings settings) {
         this.system = system;
@@ -70,6 +71,7 @@ public final class Swell implements Extension {
         system.registerExtension(ClusterFormation.getInstance());
         this.parts = ProcessParts.start(
                 system, settings, system.registerExtension(Handlers.ID).factories());
+        this.orders = new ScalingOrders(system, parts.controller());
         LateTermination.warn(system.settings().config());
     }
 
@@ -180,7 +182,7 @@ public final class Swell implements Extension {
 
     /** Scales, pauses and resumes deployments in place of their policies. */
     public ScalingOrders orders() {
-        return new ScalingOrders(system, controller());
+        return orders;
     }
 
     /** Adds, changes and removes deployments while the cluster runs. */

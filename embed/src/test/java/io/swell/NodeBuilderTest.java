@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,27 @@ class NodeBuilderTest {
     void stop() throws Exception {
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void ordersGivenRightAfterTheStartWaitForTheControllerAndKeepTheirOrder() throws Exception {
+        restartWith(
+                """
+                include "swell-node.conf"
+                akka.remote.artery.canonical.port = 0
+                akka.coordinated-shutdown.exit-jvm = off
+                swell.deployments.lookup.autoscaling.min-replicas = 0
+                """);
+        Swell swell = Swell.node(system).handler("lookup", context -> new Lookup(Map.of())).start();
+
+        CompletionStage<Integer> first = swell.orders().scale("lookup", 3, Optional.empty());
+        CompletionStage<Integer> second = swell.orders().scale("lookup", 1, Optional.empty());
+
+        assertThat(first.toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(3);
+        assertThat(second.toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(swell.status(Duration.ofSeconds(60)).toCompletableFuture().get().deployments())
+                .singleElement()
+                .matches(status -> status.target() == 1);
     }
 
     /** One failed start would make the deployment unhealthy and fail the call. */

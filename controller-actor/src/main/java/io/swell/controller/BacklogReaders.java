@@ -14,7 +14,9 @@ import io.swell.shared.protocol.BacklogCommand.StandBy;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
@@ -42,6 +44,7 @@ final class BacklogReaders {
         @Nullable
         ActorRef<BacklogCommand> ref;
 
+        final JobFlow flow = new JobFlow();
         boolean takesOver;
         boolean hasRead;
         long offeredMicros;
@@ -81,6 +84,7 @@ final class BacklogReaders {
             offer.replyTo().tell(new StandBy(state.term()));
         } else {
             choose(reader, offer, nowMicros);
+            offer.replicas().ifPresent(health -> reader.flow.heard(offer.replyTo(), health, nowMicros));
             offer.replyTo()
                     .tell(
                             offer.replyTo().equals(reader.ref)
@@ -114,7 +118,7 @@ final class BacklogReaders {
             reader.hasRead = true;
             reader.workedMicros = nowMicros;
             if (config.hosted()) {
-                autoscaler.limit(id, limits(reading, ""));
+                autoscaler.limit(id, workerLimits(id, reader, reading, nowMicros));
             } else {
                 size = resize(reader, config, reading, nowMicros);
             }
@@ -165,7 +169,24 @@ final class BacklogReaders {
                 reading.usefulReplicas(),
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
                 reading.allowedSizes(),
-                warning);
+                warning,
+                OptionalLong.empty());
+    }
+
+    /** A worker that is stalled gets no more replicas than it has. */
+    private QueueLimits workerLimits(DeploymentId id, Reader reader, BacklogReading reading, long nowMicros) {
+        DeploymentLoad load = autoscaler.load().load(id);
+        JobFlow.Verdict verdict = reader.flow.judge(
+                new JobFlow.Load(state.fleet().running(id), load.queued(), load.ongoing() - load.queued(), load.ends()),
+                reading.stuck(),
+                nowMicros);
+        return new QueueLimits(
+                "",
+                verdict.isStalled() ? Math.min(reading.usefulReplicas(), autoscaler.target(id)) : reading.usefulReplicas(),
+                TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
+                List.of(),
+                verdict.problem(),
+                OptionalLong.of(reading.dead()));
     }
 
     private long begun(DeploymentId id) {

@@ -49,6 +49,7 @@ class WorkersTest {
             swell.deployments {
               busy = ${quick}
               away = ${quick}
+              stalled = ${quick} { autoscaling.max-replicas = 20 }
               bounded = ${quick} {
                 resources.cpu = 0.01
                 autoscaling.schedule.always { cron = "* * * * *", duration = 1h, zone = UTC, min-replicas = 2 }
@@ -67,6 +68,8 @@ class WorkersTest {
         final AtomicInteger renewals = new AtomicInteger();
         final AtomicInteger finishes = new AtomicInteger();
         volatile boolean isAway;
+        volatile boolean onlyReads;
+        volatile long dead;
 
         QueueWorker<Integer> worker() {
             return QueueWorker.of(this, job -> {
@@ -92,12 +95,15 @@ class WorkersTest {
         @Override
         public Backlog backlog() throws IOException {
             connect();
-            return Backlog.of(waiting.size());
+            return Backlog.of(waiting.size()).dead(dead);
         }
 
         @Override
         public List<Integer> take(int most) throws IOException {
             connect();
+            if (onlyReads) {
+ throw new IOException("read-only");
+ }
             List<Integer> taken = new ArrayList<>();
             waiting.drainTo(taken, most);
             return taken;
@@ -133,10 +139,12 @@ class WorkersTest {
     private static final MemoryQueue BUSY = new MemoryQueue();
     private static final MemoryQueue AWAY = new MemoryQueue();
     private static final MemoryQueue BOUNDED = new MemoryQueue();
+    private static final MemoryQueue STALLED = new MemoryQueue();
     private static final SwellTestKit KIT =
             SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> BUSY.worker())
                     .worker("away", replica -> AWAY.worker())
-                    .worker("bounded", replica -> BOUNDED.worker()));
+                    .worker("stalled", replica -> STALLED.worker())
+.worker("bounded", replica -> BOUNDED.worker()));
 
     @AfterAll
     static void stop() {
@@ -148,13 +156,7 @@ class WorkersTest {
         BUSY.waiting.add(1);
         eventually().until(() -> BUSY.events.contains("begun 1"));
 
-        eventually()
-                .until(() -> KIT.swell()
-                                .orders()
-                                .scale("busy", 0, Optional.empty())
-                                .toCompletableFuture()
-                                .join()
-                        == 0);
+        assertThat(KIT.swell().orders().scale("busy", 0, Optional.empty()).toCompletableFuture().join()).isZero();
         awaitStatus("busy", status -> status.running() == 0 && status.draining() == 1);
         int renewals = BUSY.renewals.get();
         eventually().until(() -> BUSY.renewals.get() >= renewals + 2); // far beyond graceful-shutdown-timeout
@@ -184,6 +186,21 @@ class WorkersTest {
         eventually().untilAsserted(() -> assertThat(AWAY.events)
                 .containsExactlyInAnyOrder("begun 1", "done 1", "failed: no image"));
         awaitStatus("away", status -> status.target() == 0 && !status.degraded());
+    }
+
+    @Test
+    void aWorkerThatCannotTakeIsDegradedGetsNoMoreReplicasAndHeals() {
+        STALLED.onlyReads = true;
+        STALLED.dead = 3;
+        STALLED.waiting.add(0);
+        awaitStatus("stalled", status -> status.degraded() && status.detail().equals("jobs cannot be taken (IOException: read-only)"));
+
+        IntStream.range(1, 40).forEach(STALLED.waiting::add);
+        awaitStatus("stalled", status -> status.queued() == 40 && status.desired() > 2 && status.target() == 1);
+
+        STALLED.onlyReads = false;
+        awaitStatus("stalled", status -> !status.degraded() && status.target() > 1 && status.deadJobs() == 3);
+        STALLED.gate.countDown();
     }
 
     @Test

@@ -63,6 +63,7 @@ final class StatusText {
                 "health",
                 ">ongoing",
                 ">queued",
+">dead jobs",
                 ">desired",
                 ">target",
                 ">running",
@@ -79,6 +80,7 @@ final class StatusText {
                     each.health(),
                     each.ongoing(),
                     each.queued(),
+each.countDeadJobs(),
                     desired(each.desired()),
                     each.target(),
                     observed.running(),
@@ -92,7 +94,7 @@ final class StatusText {
                             : "applied, version " + each.applied().version());
         }
         // With all columns it is wider than most terminals.
-        return table.withoutEmptyColumns("starting", "draining", "pending", "by hand")
+        return table.withoutEmptyColumns("dead jobs", "starting", "draining", "pending", "by hand")
                 .lines();
     }
 

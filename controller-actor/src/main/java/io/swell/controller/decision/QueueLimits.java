@@ -2,6 +2,7 @@ package io.swell.controller.decision;
 
 import io.swell.shared.config.AutoscalingConfig;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * What a deployment's queue or scale target allows, with any policy.
@@ -10,10 +11,11 @@ import java.util.List;
  * @param usefulReplicas more would get no work
  * @param pauseMicros between two changes, unless it is configured
  * @param allowedSizes ascending; empty for any
- * @param warning why a scale target does not get its size; empty if nothing is known against it
+ * @param warning why jobs do not move, or a scale target does not get its size; empty if nothing is known against it
+ * @param deadJobs empty unless it is a worker whose backlog is known
  */
 public record QueueLimits(
-        String problem, int usefulReplicas, long pauseMicros, List<Integer> allowedSizes, String warning) {
+        String problem, int usefulReplicas, long pauseMicros, List<Integer> allowedSizes, String warning, OptionalLong deadJobs) {
 
     /** For a deployment that is called. */
     public static final QueueLimits NONE = unknown("");
@@ -23,7 +25,7 @@ public record QueueLimits(
             unknown("hosted is false, and no process has offered a target yet (Swell.scale)");
 
     public static QueueLimits unknown(String problem) {
-        return new QueueLimits(problem, Integer.MAX_VALUE, 0, List.of(), "");
+        return new QueueLimits(problem, Integer.MAX_VALUE, 0, List.of(), "", OptionalLong.empty());
     }
 
     /** What an operator should know; empty for nothing. */

@@ -2,6 +2,7 @@ package io.swell.controller.status;
 
 import akka.actor.typed.ActorRef;
 import io.swell.controller.decision.DecisionReason;
+import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.load.ProcessView;
 import io.swell.shared.id.DeploymentId;
@@ -38,6 +39,7 @@ public record ClusterMetrics(
      * @param pending replicas that fit on no host
      * @param isHealthy false if its replicas cannot start, or its policy cannot be used
      * @param promised share of its requests that may be late; empty without a promise
+     * @param queue of a worker or scale target
      */
     public record OfDeployment(
             DeploymentId deployment,
@@ -47,7 +49,7 @@ public record ClusterMetrics(
             int target,
             int pending,
             boolean isHealthy,
-            OptionalDouble promised) {}
+            OptionalDouble promised, QueueLimits queue) {}
 
     /** Why a target changed, and in which direction. */
     public record Cause(DecisionReason reason, boolean isUp) {}

@@ -72,7 +72,8 @@ final class DeploymentStatuses {
                         || !nothingWorks.isEmpty()
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
-                Optional.of(why));
+                Optional.of(why),
+                scaler.queue().deadJobs().orElse(0));
     }
 
     static Availability availability(FleetView view) {

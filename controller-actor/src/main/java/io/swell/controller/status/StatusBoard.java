@@ -150,7 +150,8 @@ public final class StatusBoard {
                 fleet.canStart(id) && autoscaler.of(id).policyTrouble().isEmpty(),
                 config.autoscaling().sloWait().isEmpty()
                         ? OptionalDouble.empty()
-                        : OptionalDouble.of(config.autoscaling().slo().violations()));
+                        : OptionalDouble.of(config.autoscaling().slo().violations()),
+ autoscaler.of(id).queue());
     }
 
     /** How a deployment is configured now. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.status.DecisionText;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class QueueLimitsTest {
@@ -30,7 +31,7 @@ class QueueLimitsTest {
 
     @Test
     void addsNoReplicasThatWouldGetNoWork() {
-        Timeline timeline = within(new QueueLimits("", 8, 0, List.of(), ""))
+        Timeline timeline = within(new QueueLimits("", 8, 0, List.of(), "", OptionalLong.empty()))
                 .at(1)
                 .demand(100)
                 .scalesTo(8);
@@ -41,7 +42,7 @@ class QueueLimitsTest {
 
     @Test
     void pausesAfterEachChange() {
-        within(new QueueLimits("", 100, 60_000_000, List.of(), ""))
+        within(new QueueLimits("", 100, 60_000_000, List.of(), "", OptionalLong.empty()))
                 .at(1)
                 .demand(12)
                 .scalesTo(6)
@@ -61,7 +62,7 @@ class QueueLimitsTest {
 
     @Test
     void roundsUpToAnAllowedSizeWithinTheBounds() {
-        within(new QueueLimits("", 100, 0, List.of(2, 4, 8, 16, 32), ""))
+        within(new QueueLimits("", 100, 0, List.of(2, 4, 8, 16, 32), "", OptionalLong.empty()))
                 .at(1)
                 .demand(6)
                 .holds(4)

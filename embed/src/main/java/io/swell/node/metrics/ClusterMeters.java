@@ -69,6 +69,14 @@ final class ClusterMeters {
                     "1, or 0 if replicas cannot start or the policy cannot be used.",
                     deployment -> deployment.isHealthy() ? 1 : 0),
             new DeploymentFigure(
+                    "swell.jobs.dead",
+                    "Jobs of a worker that were given up.",
+                    deployment -> deployment.queue().deadJobs().stream().asDoubleStream().findAny().orElse(Double.NaN)),
+            new DeploymentFigure(
+                    "swell.jobs.stalled",
+                    "1 if jobs of a worker do not move or its backlog cannot be read, else 0.",
+                    ClusterMeters::stalled),
+            new DeploymentFigure(
                     "swell.requests.late.allowed.ratio",
                     "Share of requests that may wait longer than slo.wait.",
                     deployment -> deployment.promised().orElse(Double.NaN)));
@@ -99,6 +107,14 @@ final class ClusterMeters {
                 .baseUnit("seconds")
                 .description("Time since the last load report of each node.")
                 .register(registry);
+    }
+
+    /** Not a number for a deployment that is called. */
+    private static double stalled(OfDeployment deployment) {
+        if (!deployment.queue().trouble().isEmpty()) {
+            return 1;
+        }
+        return deployment.queue().deadJobs().isPresent() ? 0 : Double.NaN;
     }
 
     /** The controller of this process has answered. */

@@ -147,7 +147,8 @@ class ManagementEndpointTest {
                         "reason",
                         "decisions",
                         "applied",
-                        "explanation");
+                        "explanation",
+"deadJobs");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -17,6 +17,17 @@ class JobArrivalsTest {
     }
 
     @Test
+    void countsArrivalsAgainSoonAfterAPurge() {
+        JobArrivals arrivals = new JobArrivals(false);
+        arrivals.next(1_000_000, 0);
+        for (int second = 1; second <= JobArrivals.READINGS; second++) {
+            arrivals.next(0, 20L * second);
+        }
+
+        assertThat(arrivals.next(0, 20L * (JobArrivals.READINGS + 1))).isEqualTo(20);
+    }
+
+    @Test
     void aLaterReaderDoesNotCountTheBacklogAgain() {
         JobArrivals arrivals = new JobArrivals(true);
 

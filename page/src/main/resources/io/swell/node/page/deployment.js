@@ -49,6 +49,7 @@ export function deployment(name) {
   let listed = "";
   const places = h("ul", { class: "places" });
   const trouble = h("p", { class: "notice", hidden: true });
+  const dead = h("p", { class: "notice", hidden: true });
   /** @type {import("./types.js").Played | null} */
   let played = null;
   const experiment = whatIf(name, (latestPlayed) => {
@@ -152,6 +153,7 @@ export function deployment(name) {
       actions.element,
     ),
     trouble,
+    dead,
     h("p", { class: "verdict" }, outcome, reason),
     change,
     columns,
@@ -283,12 +285,14 @@ export function deployment(name) {
     }
     latest = detail;
     trouble.hidden = status !== null && status.detail === "";
+    dead.hidden = !status?.deadJobs;
     columns.hidden = status === null;
     if (!status) {
       say(trouble, `No deployment is named ${name}.`);
       return;
     }
     say(trouble, status.detail);
+    say(dead, `${plural(status.deadJobs, "dead job")}. The queue keeps each with its error until you run it again or delete it.`);
     state.dataset.state = detail.state ?? "idle";
     say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · policy ${status.policy}`);
     const isShort = status.observed.running < status.target;

@@ -95,6 +95,7 @@
  * @property {string} policy
  * @property {string} health
  * @property {string} detail
+ * @property {number} deadJobs
  * @property {number} ongoing
  * @property {number} queued
  * @property {number | null} desired

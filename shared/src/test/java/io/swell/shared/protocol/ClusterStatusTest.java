@@ -28,6 +28,8 @@ class ClusterStatusTest {
             assertThat(tree.findParents("explanation")).hasSize(2).allSatisfy(parent -> ((ObjectNode) parent)
                     .remove("explanation"));
 
+            assertThat(((ObjectNode) tree.findParent("deadJobs")).remove("deadJobs")).isNotNull();
+
             StatusPage arrived = (StatusPage) serialization
                     .deserialize(
                             cbor.writeValueAsBytes(tree),
@@ -37,6 +39,7 @@ class ClusterStatusTest {
 
             DeploymentStatus status = arrived.status().deployments().get(0);
             assertThat(status.explanation()).isEmpty();
+            assertThat(status.deadJobs()).isZero();
             assertThat(status.decisions().get(0).explanation()).isEmpty();
         } finally {
             kit.shutdownTestKit();

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisions remembered decisions, newest last; empty in a list of deployments
  * @param applied about the applied configuration; null if the configuration comes from a file
  * @param explanation the parts of {@code reason}
+ * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
  */
 public record DeploymentView(
         String name,
@@ -42,12 +43,18 @@ public record DeploymentView(
         String reason,
         List<Decision> decisions,
         @Nullable Applied applied,
-        Explanation explanation) {
+        Explanation explanation,
+ @Nullable Long deadJobs) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
         // absent in answers of version 0.1
         explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
+    }
+
+    /** {@code deadJobs}, or 0 if it is not known. */
+    public long countDeadJobs() {
+        return Objects.requireNonNullElse(deadJobs, 0L);
     }
 
     public static final String HEALTHY = "healthy";
@@ -134,7 +141,7 @@ public record DeploymentView(
                 status.reason(),
                 status.decisions().stream().map(Decision::of).toList(),
                 status.applied().map(Applied::of).orElse(null),
-                status.explanation().orElse(Explanation.unknown(status.reason())));
+                status.explanation().orElse(Explanation.unknown(status.reason())), status.deadJobs());
     }
 
     private static String health(DeploymentStatus status) {

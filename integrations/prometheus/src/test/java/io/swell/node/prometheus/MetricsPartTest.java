@@ -13,6 +13,8 @@ import io.swell.node.prometheus.PrometheusText.Family;
 import io.swell.node.prometheus.PrometheusText.Sample;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.worker.Backlog;
+import io.swell.worker.QueueWorker;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,6 +61,23 @@ class MetricsPartTest {
         }
     }
 
+    private record OnlyDeadJobs() implements QueueWorker<String> {
+        @Override
+        public CompletionStage<Backlog> backlog() {
+            return CompletableFuture.completedFuture(Backlog.of(0).dead(3));
+        }
+
+        @Override
+        public CompletionStage<List<String>> poll(int free) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+        @Override
+        public CompletionStage<Void> work(String job, RequestContext context) {
+            throw new AssertionError("there is no job");
+        }
+    }
+
     private static ActorSystem<Void> system;
     private static URI url;
     private static Map<String, Family> served;
@@ -77,11 +96,13 @@ class MetricsPartTest {
                                 swell.management { enabled = true, port = 0 }
                                 swell.deployments.halves.autoscaling { min-replicas = 0, slo.wait = 1s }
                                 swell.deployments.idle.autoscaling.min-replicas = 0
+                                swell.deployments.mail.autoscaling.min-replicas = 0
                                 """)
                         .withFallback(ConfigFactory.load()));
         Swell swell = Swell.node(system)
                 .handler("halves", context -> new Halves())
                 .handler("idle", context -> new Halves())
+                .worker("mail", context -> new OnlyDeadJobs())
                 .start();
         url = swell.management().orElseThrow().toCompletableFuture().get(20, TimeUnit.SECONDS);
         DeploymentHandle<Integer, Integer> halves = swell.handle("halves", Integer.class, Integer.class);
@@ -94,7 +115,7 @@ class MetricsPartTest {
         System.gc(); // the metric of collections appears only some time after the first one
         do {
             served = PrometheusText.read(get("").body());
-        } while (!served.containsKey("jvm_gc_pause_seconds"));
+        } while (!served.containsKey("jvm_gc_pause_seconds") || !served.containsKey("swell_jobs_dead") || value("swell_jobs_stalled", "deployment", "mail") != 0);
     }
 
     @AfterAll
@@ -120,6 +141,13 @@ class MetricsPartTest {
         assertThat(value("swell_nodes")).isEqualTo(1);
         assertThat(value("swell_nodes_wanted")).isEqualTo(1);
         assertThat(value("swell_controller_term")).isEqualTo(1);
+    }
+
+    @Test
+    void countsDeadJobsOfWorkersOnly() {
+        assertThat(value("swell_jobs_dead", "deployment", "mail")).isEqualTo(3);
+        assertThat(samples("swell_jobs_dead")).hasSize(1);
+        assertThat(samples("swell_jobs_stalled")).hasSize(1);
     }
 
     @Test

@@ -78,7 +78,11 @@ public record RowView(
                 state == State.TROUBLE ? deployment.detail() : deployment.reason(),
                 state == State.TROUBLE
                         ? deployment.detail()
-                        : deployment.explanation().summary());
+                        : dead(deployment.countDeadJobs()) + deployment.explanation().summary());
+    }
+
+    private static String dead(long jobs) {
+        return jobs == 0 ? "" : String.format(Locale.ROOT, "%,d dead %s · ", jobs, jobs == 1 ? "job" : "jobs");
     }
 
     private static State state(DeploymentView deployment, @Nullable Double late, double promised) {

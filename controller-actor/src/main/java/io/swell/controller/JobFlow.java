@@ -1,0 +1,65 @@
+package io.swell.controller;
+
+import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Judges whether the jobs of one worker move, from what its processes say and from its load. */
+final class JobFlow {
+
+    /** A process reports every second. What it said counts for so long. */
+    private static final long HEARD_MICROS = TimeUnit.SECONDS.toMicros(5);
+
+    /** Longer than a lease of 30 s and Kafka's session timeout of 45 s, for which jobs wait after a crash. */
+    private static final long STILL_SECONDS = 60;
+
+    /**
+     * What is wrong, if anything.
+     *
+     * @param problem empty if jobs move
+     * @param isStalled whether more replicas would not help
+     */
+    record Verdict(String problem, boolean isStalled) {}
+
+    /** The load of the worker, now. {@code ended} counts jobs since any fixed time. */
+    record Load(int replicas, int waiting, int running, long ended) {}
+
+    private record Heard(WorkerHealth health, long micros) {}
+
+    private final Map<Object, Heard> processes = new LinkedHashMap<>();
+    private boolean isStill;
+    private long stillSinceMicros;
+    private long lastEnded;
+
+    void heard(Object process, WorkerHealth health, long nowMicros) {
+        processes.put(process, new Heard(health, nowMicros));
+    }
+
+    /** @param stuck why some jobs do not move, as the backlog says; empty if it does not say so */
+    Verdict judge(Load load, String stuck, long nowMicros) {
+        processes.values().removeIf(heard -> nowMicros - heard.micros() >= HEARD_MICROS);
+        WorkerHealth all = processes.values().stream()
+                .map(Heard::health)
+                .reduce(WorkerHealth.NONE, WorkerHealth::plus)
+                .with(stuck);
+        boolean standsStill = standsStill(load, nowMicros);
+        if (all.stalled() > 0) {
+            String share = all.working() == 0 ? "" : " by " + all.stalled() + " of " + (all.stalled() + all.working()) + " replicas";
+            return new Verdict(all.problem() + share, all.stalled() >= all.working());
+        }
+        String idle = standsStill ? "jobs wait, but no replica has begun one for " + STILL_SECONDS + " s" : "";
+        return new Verdict(all.with(idle).problem(), standsStill);
+    }
+
+    /** Finds the stalls that no queue reports, such as a poll that never ends. One running job is enough to count as progress. */
+    private boolean standsStill(Load load, long nowMicros) {
+        boolean wasStill = isStill && load.ended() == lastEnded;
+        isStill = load.replicas() > 0 && load.waiting() > 0 && load.running() == 0;
+        lastEnded = load.ended();
+        if (!wasStill) {
+            stillSinceMicros = nowMicros;
+        }
+        return isStill && nowMicros - stillSinceMicros >= TimeUnit.SECONDS.toMicros(STILL_SECONDS);
+    }
+}

@@ -1,0 +1,89 @@
+package io.swell.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.JobFlow.Load;
+import io.swell.controller.JobFlow.Verdict;
+import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class JobFlowTest {
+
+    private static final Verdict HEALTHY = new Verdict("", false);
+    private static final Load MOVING = new Load(3, 100, 2, 0);
+    private static final long SECOND = 1_000_000;
+
+    private final JobFlow flow = new JobFlow();
+
+    @Test
+    void replicasThatCannotTakeAreStalledUntilTheyCan() {
+        flow.heard("a", new WorkerHealth(0, 2, "read-only"), 0);
+        assertThat(flow.judge(MOVING, "", 0)).isEqualTo(new Verdict("read-only", true));
+
+        flow.heard("a", new WorkerHealth(2, 0, ""), SECOND);
+        assertThat(flow.judge(MOVING, "", SECOND)).isEqualTo(HEALTHY);
+    }
+
+    @Test
+    void oneNodeThatCannotTakeDoesNotKeepTheOthersFromScalingAndIsForgottenWhenItIsGone() {
+        flow.heard("a", new WorkerHealth(0, 1, "refused"), 0);
+        flow.heard("b", new WorkerHealth(2, 0, ""), 4 * SECOND);
+
+        assertThat(flow.judge(MOVING, "", 4 * SECOND)).isEqualTo(new Verdict("refused by 1 of 3 replicas", false));
+        assertThat(flow.judge(MOVING, "", 5 * SECOND)).isEqualTo(HEALTHY);
+    }
+
+    @Test
+    void aStuckPartitionIsReportedAndLimitsNothing() {
+        assertThat(flow.judge(MOVING, "t-0 is stuck", 0)).isEqualTo(new Verdict("t-0 is stuck", false));
+    }
+
+    @Test
+    void jobsThatWaitBesideIdleReplicasForAMinuteAreAStall() {
+        Load still = new Load(2, 5, 0, 7);
+        flow.judge(still, "", 0);
+        assertThat(flow.judge(still, "", 59 * SECOND)).isEqualTo(HEALTHY);
+
+        assertThat(flow.judge(still, "", 60 * SECOND))
+                .isEqualTo(new Verdict("jobs wait, but no replica has begun one for 60 s", true));
+        assertThat(flow.judge(new Load(2, 4, 0, 8), "", 61 * SECOND)).isEqualTo(HEALTHY);
+    }
+
+    /** Jobs of no time to hours; bursts and pauses; slow starts from zero; queues that can use fewer slots than there are. */
+    @Test
+    void healthyLoadsOfManyShapesAreNeverDegraded() {
+        for (long seed = 0; seed < 300; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            JobFlow judged = new JobFlow();
+            int longest = new int[] {0, 1, 30, 7_200}[random.nextInt(4)];
+            double burstChance = new double[] {0.002, 0.05, 1}[random.nextInt(3)];
+            int largestBurst = new int[] {1, 10, 100_000}[random.nextInt(3)];
+            int slots = random.nextInt(1, 20);
+            int startSeconds = random.nextInt(300);
+            int joinSeconds = random.nextInt(50);
+            Queue<Integer> ends = new PriorityQueue<>();
+            int waiting = 0;
+            int wantedSince = -1;
+            long ended = 0;
+            for (int now = 0; now < 2_000; now++) {
+                waiting += random.nextDouble() < burstChance ? random.nextInt(largestBurst) + 1 : 0;
+                wantedSince = waiting + ends.size() == 0 ? -1 : wantedSince < 0 ? now : wantedSince;
+                int upFor = wantedSince < 0 ? -1 : now - wantedSince - startSeconds;
+                for (; upFor >= joinSeconds && waiting > 0 && ends.size() < slots; waiting--) {
+                    ends.add(now + random.nextInt(longest + 1));
+                }
+                for (; !ends.isEmpty() && ends.element() <= now; ended++) {
+                    ends.remove();
+                }
+                Load load = new Load(upFor < 0 ? 0 : 1, waiting, ends.size(), ended);
+                Verdict verdict = judged.judge(load, "", now * SECOND);
+                if (!verdict.equals(HEALTHY)) {
+                    throw new AssertionError("seed " + seed + " at " + now + " s: " + verdict);
+                }
+            }
+        }
+    }
+}
