@@ -62,14 +62,19 @@ class NodeBuilderTest {
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.deployments.lookup.autoscaling.min-replicas = 0
                 """);
-        Swell swell = Swell.node(system).handler("lookup", context -> new Lookup(Map.of())).start();
+        Swell swell = Swell.node(system)
+                .handler("lookup", context -> new Lookup(Map.of()))
+                .start();
 
         CompletionStage<Integer> first = swell.orders().scale("lookup", 3, Optional.empty());
         CompletionStage<Integer> second = swell.orders().scale("lookup", 1, Optional.empty());
 
         assertThat(first.toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(3);
         assertThat(second.toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(1);
-        assertThat(swell.status(Duration.ofSeconds(60)).toCompletableFuture().get().deployments())
+        assertThat(swell.status(Duration.ofSeconds(60))
+                        .toCompletableFuture()
+                        .get()
+                        .deployments())
                 .singleElement()
                 .matches(status -> status.target() == 1);
     }

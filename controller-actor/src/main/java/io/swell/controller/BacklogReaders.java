@@ -16,8 +16,8 @@ import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -182,7 +182,9 @@ final class BacklogReaders {
                 nowMicros);
         return new QueueLimits(
                 "",
-                verdict.isStalled() ? Math.min(reading.usefulReplicas(), autoscaler.target(id)) : reading.usefulReplicas(),
+                verdict.isStalled()
+                        ? Math.min(reading.usefulReplicas(), autoscaler.target(id))
+                        : reading.usefulReplicas(),
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
                 List.of(),
                 verdict.problem(),

@@ -45,7 +45,9 @@ final class JobFlow {
                 .with(stuck);
         boolean standsStill = standsStill(load, nowMicros);
         if (all.stalled() > 0) {
-            String share = all.working() == 0 ? "" : " by " + all.stalled() + " of " + (all.stalled() + all.working()) + " replicas";
+            String share = all.working() == 0
+                    ? ""
+                    : " by " + all.stalled() + " of " + (all.stalled() + all.working()) + " replicas";
             return new Verdict(all.problem() + share, all.stalled() >= all.working());
         }
         String idle = standsStill ? "jobs wait, but no replica has begun one for " + STILL_SECONDS + " s" : "";

@@ -18,7 +18,8 @@ class BackoffTest {
     void doublesUpToTheLongestAndSpreadsOverAQuarterBelow(long attempt, long seconds) {
         SplittableRandom random = new SplittableRandom(1);
 
-        List<Double> shares = Stream.generate(() -> Backoff.DEFAULT.after(attempt, random).toMillis() / (seconds * 1e3))
+        List<Double> shares = Stream.generate(
+                        () -> Backoff.DEFAULT.after(attempt, random).toMillis() / (seconds * 1e3))
                 .limit(200)
                 .sorted()
                 .toList();
@@ -30,7 +31,8 @@ class BackoffTest {
     @Test
     void refusesTimesThatCannotWork() {
         assertThatIllegalArgumentException().isThrownBy(() -> new Backoff(Duration.ZERO, Duration.ofSeconds(1)));
-        assertThatIllegalArgumentException().isThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofDays(366)));
     }
 }

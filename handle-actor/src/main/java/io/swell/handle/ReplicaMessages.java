@@ -107,7 +107,8 @@ final class ReplicaMessages implements ReplicaSender {
     public void abandon(Attempt attempt) {
         ReplicaId replica = attempt.replica().replica();
         HandleLog.abandoned(id, replica, attempt.id());
-        routes.find(replica).ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.Abandon(attempt.id(), self), ref));
+        ReplicaCommand.Abandon order = new ReplicaCommand.Abandon(attempt.id(), self, attempt.isSuperseded());
+        routes.find(replica).ifPresent(ref -> channel.sendIfRoom(order, ref));
     }
 
     /** The response, or why it cannot be decoded. */

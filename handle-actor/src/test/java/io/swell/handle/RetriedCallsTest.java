@@ -107,7 +107,7 @@ class RetriedCallsTest {
         HandleBench.complete(first, "after a pause");
 
         bench.caller.expectMessage(new Completed("after a pause"));
-        bench.replica("r2").expectMessage(new Abandon(retry.requestId(), handle));
+        bench.replica("r2").expectMessage(new Abandon(retry.requestId(), handle, true));
     }
 
     @Test
@@ -144,7 +144,7 @@ class RetriedCallsTest {
         HandleBench.complete(bench.executed("r2", "a"), "quick");
 
         bench.caller.expectMessage(new Completed("quick"));
-        bench.replica("r1").expectMessage(new Abandon(slow.requestId(), handle));
+        bench.replica("r1").expectMessage(new Abandon(slow.requestId(), handle, true));
         assertThat(bench.load(handle).running()).as("the loser keeps its slot").isOne();
     }
 }

@@ -102,8 +102,8 @@ class WorkersTest {
         public List<Integer> take(int most) throws IOException {
             connect();
             if (onlyReads) {
- throw new IOException("read-only");
- }
+                throw new IOException("read-only");
+            }
             List<Integer> taken = new ArrayList<>();
             waiting.drainTo(taken, most);
             return taken;
@@ -144,7 +144,7 @@ class WorkersTest {
             SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> BUSY.worker())
                     .worker("away", replica -> AWAY.worker())
                     .worker("stalled", replica -> STALLED.worker())
-.worker("bounded", replica -> BOUNDED.worker()));
+                    .worker("bounded", replica -> BOUNDED.worker()));
 
     @AfterAll
     static void stop() {
@@ -156,7 +156,12 @@ class WorkersTest {
         BUSY.waiting.add(1);
         eventually().until(() -> BUSY.events.contains("begun 1"));
 
-        assertThat(KIT.swell().orders().scale("busy", 0, Optional.empty()).toCompletableFuture().join()).isZero();
+        assertThat(KIT.swell()
+                        .orders()
+                        .scale("busy", 0, Optional.empty())
+                        .toCompletableFuture()
+                        .join())
+                .isZero();
         awaitStatus("busy", status -> status.running() == 0 && status.draining() == 1);
         int renewals = BUSY.renewals.get();
         eventually().until(() -> BUSY.renewals.get() >= renewals + 2); // far beyond graceful-shutdown-timeout
@@ -193,7 +198,9 @@ class WorkersTest {
         STALLED.onlyReads = true;
         STALLED.dead = 3;
         STALLED.waiting.add(0);
-        awaitStatus("stalled", status -> status.degraded() && status.detail().equals("jobs cannot be taken (IOException: read-only)"));
+        awaitStatus(
+                "stalled",
+                status -> status.degraded() && status.detail().equals("jobs cannot be taken (IOException: read-only)"));
 
         IntStream.range(1, 40).forEach(STALLED.waiting::add);
         awaitStatus("stalled", status -> status.queued() == 40 && status.desired() > 2 && status.target() == 1);

@@ -15,7 +15,12 @@ import java.util.OptionalLong;
  * @param deadJobs empty unless it is a worker whose backlog is known
  */
 public record QueueLimits(
-        String problem, int usefulReplicas, long pauseMicros, List<Integer> allowedSizes, String warning, OptionalLong deadJobs) {
+        String problem,
+        int usefulReplicas,
+        long pauseMicros,
+        List<Integer> allowedSizes,
+        String warning,
+        OptionalLong deadJobs) {
 
     /** For a deployment that is called. */
     public static final QueueLimits NONE = unknown("");

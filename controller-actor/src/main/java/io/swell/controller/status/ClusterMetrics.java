@@ -49,7 +49,8 @@ public record ClusterMetrics(
             int target,
             int pending,
             boolean isHealthy,
-            OptionalDouble promised, QueueLimits queue) {}
+            OptionalDouble promised,
+            QueueLimits queue) {}
 
     /** Why a target changed, and in which direction. */
     public record Cause(DecisionReason reason, boolean isUp) {}

@@ -186,7 +186,9 @@ public final class DecisionText {
         if (!isCapped && !isRounded) {
             return needed(wanted);
         }
-        String cap = basis.queue().warning().isEmpty() ? ", but the queue has work for only " : ", but jobs that do not move limit it to ";
+        String cap = basis.queue().warning().isEmpty()
+                ? ", but the queue has work for only "
+                : ", but jobs that do not move limit it to ";
         return needed(new Wanted(wanted.desired(), whole, ""))
                 + (isCapped ? cap : ", rounded to the allowed size ")
                 + wanted.replicas();

@@ -151,7 +151,7 @@ public final class StatusBoard {
                 config.autoscaling().sloWait().isEmpty()
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
- autoscaler.of(id).queue());
+                autoscaler.of(id).queue());
     }
 
     /** How a deployment is configured now. */

@@ -71,7 +71,10 @@ final class ClusterMeters {
             new DeploymentFigure(
                     "swell.jobs.dead",
                     "Jobs of a worker that were given up.",
-                    deployment -> deployment.queue().deadJobs().stream().asDoubleStream().findAny().orElse(Double.NaN)),
+                    deployment -> deployment.queue().deadJobs().stream()
+                            .asDoubleStream()
+                            .findAny()
+                            .orElse(Double.NaN)),
             new DeploymentFigure(
                     "swell.jobs.stalled",
                     "1 if jobs of a worker do not move or its backlog cannot be read, else 0.",

@@ -3,8 +3,8 @@ package io.swell.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.decision.DecisionReason;
+import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.status.ClusterMetrics;
@@ -96,7 +96,15 @@ class ClusterMetersTest {
                 new NodeDemand(2, 3),
                 Stream.of(deployments)
                         .map(name -> new OfDeployment(
-                                new DeploymentId(name), 0, 0, number, number, 0, true, OptionalDouble.empty(), QueueLimits.NONE))
+                                new DeploymentId(name),
+                                0,
+                                0,
+                                number,
+                                number,
+                                0,
+                                true,
+                                OptionalDouble.empty(),
+                                QueueLimits.NONE))
                         .toList(),
                 List.of(
                         new ProcessView(new ProcessId("10.0.0.1:25520", 1), ProcessView.State.REPORTING, 2_000_000, 1),

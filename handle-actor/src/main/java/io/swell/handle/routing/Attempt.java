@@ -90,6 +90,11 @@ public final class Attempt {
         return earlier != null;
     }
 
+    /** Whether it still has a slot although another attempt has decided its call. */
+    public boolean isSuperseded() {
+        return stage == Stage.ORPHANED && outcome == null;
+    }
+
     /** Its id in messages. It gets a new one each time it is sent, so that a late answer is not taken for a new one. */
     public long id() {
         return id;

@@ -58,31 +58,51 @@ public record ClusterStatus(
             boolean degraded,
             Optional<AppliedStatus> applied,
             Optional<Explanation> explanation,
- long deadJobs) {
+            long deadJobs) {
 
         /** Without dead jobs. */
         public DeploymentStatus(
-            DeploymentId deployment,
-            int queued,
-            int ongoing,
-            double desired,
-            int target,
-            int starting,
-            int running,
-            int draining,
-            int pending,
-            List<String> hosts,
-            DirectoryCommand.Availability health,
-            String detail,
-            String policy,
-            Optional<OrderStatus> order,
-            String reason,
-            List<DecisionStatus> decisions,
-            boolean degraded,
-            Optional<AppliedStatus> applied,
-            Optional<Explanation> explanation) {
- this(deployment, queued, ongoing, desired, target, starting, running, draining, pending, hosts, health, detail, policy, order, reason, decisions, degraded, applied, explanation, 0);
- }
+                DeploymentId deployment,
+                int queued,
+                int ongoing,
+                double desired,
+                int target,
+                int starting,
+                int running,
+                int draining,
+                int pending,
+                List<String> hosts,
+                DirectoryCommand.Availability health,
+                String detail,
+                String policy,
+                Optional<OrderStatus> order,
+                String reason,
+                List<DecisionStatus> decisions,
+                boolean degraded,
+                Optional<AppliedStatus> applied,
+                Optional<Explanation> explanation) {
+            this(
+                    deployment,
+                    queued,
+                    ongoing,
+                    desired,
+                    target,
+                    starting,
+                    running,
+                    draining,
+                    pending,
+                    hosts,
+                    health,
+                    detail,
+                    policy,
+                    order,
+                    reason,
+                    decisions,
+                    degraded,
+                    applied,
+                    explanation,
+                    0);
+        }
 
         /** Without an explanation. */
         public DeploymentStatus(
@@ -186,7 +206,8 @@ public record ClusterStatus(
                     others,
                     degraded,
                     applied,
-                    explanation, deadJobs);
+                    explanation,
+                    deadJobs);
         }
     }
 

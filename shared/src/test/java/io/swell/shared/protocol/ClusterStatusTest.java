@@ -28,7 +28,8 @@ class ClusterStatusTest {
             assertThat(tree.findParents("explanation")).hasSize(2).allSatisfy(parent -> ((ObjectNode) parent)
                     .remove("explanation"));
 
-            assertThat(((ObjectNode) tree.findParent("deadJobs")).remove("deadJobs")).isNotNull();
+            assertThat(((ObjectNode) tree.findParent("deadJobs")).remove("deadJobs"))
+                    .isNotNull();
 
             StatusPage arrived = (StatusPage) serialization
                     .deserialize(

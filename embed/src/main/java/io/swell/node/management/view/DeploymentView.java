@@ -44,7 +44,7 @@ public record DeploymentView(
         List<Decision> decisions,
         @Nullable Applied applied,
         Explanation explanation,
- @Nullable Long deadJobs) {
+        @Nullable Long deadJobs) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -141,7 +141,8 @@ public record DeploymentView(
                 status.reason(),
                 status.decisions().stream().map(Decision::of).toList(),
                 status.applied().map(Applied::of).orElse(null),
-                status.explanation().orElse(Explanation.unknown(status.reason())), status.deadJobs());
+                status.explanation().orElse(Explanation.unknown(status.reason())),
+                status.deadJobs());
     }
 
     private static String health(DeploymentStatus status) {

@@ -115,7 +115,9 @@ class MetricsPartTest {
         System.gc(); // the metric of collections appears only some time after the first one
         do {
             served = PrometheusText.read(get("").body());
-        } while (!served.containsKey("jvm_gc_pause_seconds") || !served.containsKey("swell_jobs_dead") || value("swell_jobs_stalled", "deployment", "mail") != 0);
+        } while (!served.containsKey("jvm_gc_pause_seconds")
+                || !served.containsKey("swell_jobs_dead")
+                || value("swell_jobs_stalled", "deployment", "mail") != 0);
     }
 
     @AfterAll

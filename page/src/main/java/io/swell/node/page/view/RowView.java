@@ -78,7 +78,8 @@ public record RowView(
                 state == State.TROUBLE ? deployment.detail() : deployment.reason(),
                 state == State.TROUBLE
                         ? deployment.detail()
-                        : dead(deployment.countDeadJobs()) + deployment.explanation().summary());
+                        : dead(deployment.countDeadJobs())
+                                + deployment.explanation().summary());
     }
 
     private static String dead(long jobs) {
