@@ -32,6 +32,7 @@ class ArchitectureTest {
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
                 "io.swell.controller.bottleneck",
+                "io.swell.controller.nodes",
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",
                 "io.swell.handle.routing",

@@ -36,6 +36,7 @@ public final class ControlLoop {
     private final ReplicaFleet fleet;
     private final Deployer deployer;
     private final SavedTexts memory;
+    private final NodeOrders nodes;
     private final RoutePublisher routes;
     private final PayloadChannel channel;
     private final LongSupplier wallMillis;
@@ -45,6 +46,7 @@ public final class ControlLoop {
             ControllerState state,
             Deployer deployer,
             SavedTexts memory,
+            NodeOrders nodes,
             RoutePublisher routes,
             PayloadChannel channel,
             LongSupplier wallMillis,
@@ -55,6 +57,7 @@ public final class ControlLoop {
         this.fleet = state.fleet();
         this.deployer = deployer;
         this.memory = memory;
+        this.nodes = nodes;
         this.routes = routes;
         this.wallMillis = wallMillis;
         this.log = log;
@@ -80,6 +83,7 @@ public final class ControlLoop {
             decide(nowMicros);
             memory.writeTargets();
             autoscaler.takePolicyStates(nowMicros).forEach(memory::save);
+            nodes.settle(nowMicros);
         }
         fleet.plan(nowMicros).forEach(this::order);
         fleet.takeQuestions().forEach(this::ask);
@@ -90,7 +94,8 @@ public final class ControlLoop {
 
     /** When the next turn is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     long dueMicros() {
-        return Math.min(fleet.isComplete() ? autoscaler.dueMicros() : Long.MAX_VALUE, fleet.dueMicros());
+        long decisions = Math.min(autoscaler.dueMicros(), state.nodes().dueMicros());
+        return Math.min(fleet.isComplete() ? decisions : Long.MAX_VALUE, fleet.dueMicros());
     }
 
     private void decide(long nowMicros) {
@@ -119,7 +124,7 @@ public final class ControlLoop {
                         new HostCommand.StartReplica(state.term(), start.replica(), DeployedSpecs.spec(config)), host);
             }
         } else if (operation instanceof ReplicaOperation.Drain drain) {
-            channel.send(new HostCommand.DrainReplica(state.term(), drain.replica()), host);
+            channel.send(new HostCommand.DrainReplica(state.term(), drain.replica(), drain.withoutDeadline()), host);
         } else if (operation instanceof ReplicaOperation.Stop stop) {
             channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);
         }

@@ -90,6 +90,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final SilenceWatch silence;
     private final Deployer deployer;
     private final BacklogReaders backlogs;
+    private final NodeOrders nodes;
     private final ControlLoop loop;
     private final SavedTexts saved;
     private final DeploymentChanges changes;
@@ -133,6 +134,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                                 .orElse(settings.metricsPusher().interval());
                         AppliedDeployments deployments =
                                 new AppliedDeployments(settings.deployments(), saved.applied(), interval);
+                        if (!settings.nodePools().isEmpty()) {
+                            recall.nodePools();
+                        }
                         return recall.policies(
                                 deployments.deployed(),
                                 () -> Behaviors.withTimers(timers -> new ControllerActor(
@@ -175,8 +179,16 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
         this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());
         this.backlogs = new BacklogReaders(state, (id, target) -> deployer.grant(id, target, nowMicros()));
+        this.nodes = new NodeOrders(context, state, settings.nodePools(), saved, nowMicros);
         this.loop = new ControlLoop(
-                state, deployer, saved, routes, PayloadChannel.get(context.getSystem()), wallMillis, context.getLog());
+                state,
+                deployer,
+                saved,
+                nodes,
+                routes,
+                PayloadChannel.get(context.getSystem()),
+                wallMillis,
+                context.getLog());
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
         this.saved = saved;
         this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, wallMillis);
@@ -225,6 +237,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(HostReport.class, this::onHostReport)
                 .onMessage(ControllerCommand.OfferBacklog.class, this::onOfferBacklog)
                 .onMessage(HostMetrics.class, this::onHostMetrics)
+                .onMessage(NodeOrders.Answered.class, this::onProviderAnswered)
                 .onMessage(Turns.Settle.class, this::onSettle)
                 .onMessage(Turns.RoundOver.class, over -> onRoundOver())
                 .onMessage(Turns.Tick.class, tick -> onTick())
@@ -335,6 +348,12 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onOfferBacklog(ControllerCommand.OfferBacklog offer) {
         backlogs.take(offer, nowMicros());
+        nodes.take(offer, nowMicros());
+        return settleSoon();
+    }
+
+    private Behavior<ControllerCommand> onProviderAnswered(NodeOrders.Answered answered) {
+        nodes.take(answered, nowMicros());
         return settleSoon();
     }
 
@@ -466,6 +485,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> end() {
         LocalController.get(getContext().getSystem()).ends();
+        nodes.save();
         turns.close();
         return this;
     }

@@ -10,6 +10,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.ClusterSingletonSettings;
 import akka.cluster.typed.SingletonActor;
+import io.swell.controller.pools.ProviderActors;
 import io.swell.controller.saved.ControllerData;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
@@ -39,6 +40,9 @@ public final class ControllerSingleton {
     public static ActorRef<ControllerCommand> init(ActorSystem<?> system, SwellSettings settings) {
         if (Cluster.get(system).selfMember().hasRole(ROLE)) {
             ControllerData.get(system); // Starts the replicator: terms are written to a majority of these processes.
+            settings.nodePools()
+                    .forEach(
+                            ProviderActors.get(system)::of); // A wrong provider stops the start, not a later fail-over.
         }
         ControllerHosts.startHistory(system);
         Behavior<ControllerCommand> controller = Behaviors.supervise(

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRefResolver;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.pace.ReportPace;
 import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.status.StatusBoard;
@@ -19,6 +20,7 @@ import java.util.random.RandomGenerator;
  * @param specs configurations of all deployments
  * @param autoscaler load and targets
  * @param fleet replicas, observed and wanted
+ * @param nodes which nodes the pools add and remove
  * @param routing which process knows which routes
  * @param hosts refs of the replica hosts
  * @param status answers for operators
@@ -29,6 +31,7 @@ public record ControllerState(
         DeployedSpecs specs,
         Autoscaler autoscaler,
         ReplicaFleet fleet,
+        NodeScaler nodes,
         RoutingBook routing,
         HostBook hosts,
         StatusBoard status,
@@ -57,14 +60,16 @@ public record ControllerState(
                 new ReplicaSuffixes(term),
                 random,
                 nowMicros);
+        NodeScaler nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, nowMicros);
         return new ControllerState(
                 term,
                 specs,
                 autoscaler,
                 fleet,
+                nodes,
                 new RoutingBook(term, settings.metricsPusher().interval().toNanos() / 1_000),
                 new HostBook(resolver),
-                new StatusBoard(term, autoscaler, fleet, specs, wallOffsetMicros),
+                new StatusBoard(term, autoscaler, fleet, nodes.planner(), specs, wallOffsetMicros),
                 new ReportPace(settings.metricsPusher().interval(), nowMicros));
     }
 

@@ -71,7 +71,8 @@ public final class HostBook {
                 report.replicas().stream()
                         .map(replica -> observed(replica, known))
                         .toList(),
-                report.removed());
+                report.removed(),
+                report.node());
     }
 
     void remove(ProcessId process) {

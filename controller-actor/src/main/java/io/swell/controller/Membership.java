@@ -45,6 +45,9 @@ final class Membership {
     void joined(ProcessJoined joined, boolean isNew) {
         boolean reports = joined.roles().contains(ClusterWatch.HANDLE_ROLE) && !joined.leaving();
         autoscaler.load().admit(joined.process(), reports, isNew);
+        if (joined.roles().contains(ControllerSingleton.ROLE)) {
+            fleet.mayRunController(joined.process());
+        }
         if (joined.roles().contains(ClusterWatch.REPLICA_ROLE) && expectedHosts.add(joined.process())) {
             fleet.hostsExpected(Set.copyOf(expectedHosts));
         }

@@ -35,7 +35,10 @@ final class ShortageLog {
         Set<DeploymentId> now = fleet.unplaced();
         logged.retainAll(now);
         for (DeploymentId deployment : now) {
-            if (before.contains(deployment) && fleet.canStart(deployment) && logged.add(deployment)) {
+            if (before.contains(deployment)
+                    && fleet.canStart(deployment)
+                    && !fleet.awaitsNode(deployment)
+                    && logged.add(deployment)) {
                 log.warn(
                         "No node has room for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
                         deployment,

@@ -7,6 +7,8 @@ import akka.cluster.typed.Join;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.controller.ControllerSingleton;
+import io.swell.controller.pools.NodeProviders;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;
@@ -61,6 +63,9 @@ public final class NodeMain {
         SwellSettings settings = SwellSettings.fromConfig(config);
         settings.recorder().file().ifPresent(NodeMain::requireRecordable);
         ManagementEndpoint.check(settings.management());
+        if (config.getStringList("akka.cluster.roles").contains(ControllerSingleton.ROLE)) {
+            settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
+        }
         Joining.requireSeedsNamed(SYSTEM_NAME, config);
         ClusterPort.problem(config).ifPresent(problem -> {
             throw new BadInput(List.of(problem));

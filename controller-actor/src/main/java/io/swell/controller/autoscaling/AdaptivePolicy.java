@@ -52,6 +52,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
     }
 
+    void nodeStart(double seconds, boolean isWaiting) {
+        if (sizing != null) {
+            sizing.nodeStart(seconds, isWaiting);
+        }
+    }
+
     private static AdaptiveSizing sizing(AutoscalingConfig config, int slots, int target) {
         double wait = config.slo().longestWait().orElseThrow().toNanos() / 1e9;
         return new AdaptiveSizing(wait, config.slo().violations(), slots, config.maxReplicas(), target);

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.input.ShortText;
 import java.io.Serial;
@@ -92,6 +93,13 @@ public final class PolicyInUse {
             throw e;
         }
         return call(context.nowMicros(), () -> policy.desiredReplicas(context));
+    }
+
+    /** Passes the start time of a node on to the policy that plans ahead; see {@link AdaptiveSizing#nodeStart}. */
+    public void nodeStart(double seconds, boolean isWaiting) {
+        if (policy instanceof AdaptivePolicy adaptive) {
+            adaptive.nodeStart(seconds, isWaiting);
+        }
     }
 
     /** Whether it is a {@link WatchingPolicy} that needs no scaling factors and no delays. */

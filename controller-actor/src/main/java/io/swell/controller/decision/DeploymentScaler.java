@@ -344,6 +344,24 @@ public final class DeploymentScaler {
         return target;
     }
 
+    /** The replicas that it needs room for. */
+    public ReplicaNeed need() {
+        return latest == null || latest.target() != target
+                ? ReplicaNeed.exactly(target)
+                : ReplicaNeed.of(
+                        latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
+    }
+
+    /**
+     * Tells its policy how long a node takes to start.
+     *
+     * @param seconds 0 if no pool adds nodes for it
+     * @param isWaiting whether replicas wait for one now
+     */
+    public void nodeStart(double seconds, boolean isWaiting) {
+        policy.nodeStart(seconds, isWaiting);
+    }
+
     /** Replicas that its policy wanted last, before delays, bounds and budgets. */
     public int wanted() {
         return latest == null ? target : latest.basis().wanted().replicas();

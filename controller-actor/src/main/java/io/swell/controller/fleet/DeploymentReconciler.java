@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.controller.fleet.ReplicaLife.Draining;
 import io.swell.controller.fleet.ReplicaLife.Running;
@@ -94,7 +95,7 @@ final class DeploymentReconciler {
         if (deployment.hasTarget()) {
             retire(
                     deployment,
-                    deployment.replicas(r -> r.isStarting() && r.host().isLeaving()),
+                    deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
                     "its host leaves",
                     now);
             deployment
@@ -145,8 +146,9 @@ final class DeploymentReconciler {
         while (!queue.isEmpty()) {
             Lacking next = queue.remove();
             DeploymentState deployment = next.deployment;
-            Optional<Host> host =
-                    full.containsKey(deployment.template().resources()) ? Optional.empty() : next.placement.choose();
+            Optional<Host> host = full.containsKey(deployment.template().resources())
+                    ? Optional.empty()
+                    : next.placement.choose(deployment.takeReserved());
             if (host.isEmpty()) {
                 deployment.setPending(next.missing(), shortage(next, full));
                 continue;
@@ -201,7 +203,11 @@ final class DeploymentReconciler {
             return;
         }
         deployment.endInquiry();
-        retire(deployment, RollingUpdate.replaced(deployment, Census.of(deployment, now)), "its host leaves", now);
+        retire(
+                deployment,
+                RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
+                "its host leaves",
+                now);
         retire(
                 deployment,
                 RollingUpdate.redundant(deployment, Census.of(deployment, now)),
@@ -225,12 +231,12 @@ final class DeploymentReconciler {
         }
         List<Replica> serving = deployment.replicas(replica -> deployment.isTried(replica)
                 && replica.isServing()
-                && !replica.host().isLeaving());
+                && !replica.host().isVacated());
         retire(
                 deployment,
                 deployment.replicas(replica -> deployment.isTried(replica)
                         && replica.isServing()
-                        && (replica.host().isLeaving() || serving.indexOf(replica) >= deployment.triedReplicas())),
+                        && (replica.host().isVacated() || serving.indexOf(replica) >= deployment.triedReplicas())),
                 "it is tried with fewer replicas",
                 now);
         deployment.setTrialShortage("");
@@ -247,7 +253,7 @@ final class DeploymentReconciler {
         }
     }
 
-    /** Starts one more replica on a host that has at least two fewer than another, and returns whether it did. */
+    /** Starts one more replica on a host that stays anyway and has at least two fewer than another, and returns whether it did. */
     boolean move(DeploymentState deployment, long now) {
         Map<Host, Integer> byHost = new HashMap<>();
         deployment.replicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
@@ -257,7 +263,7 @@ final class DeploymentReconciler {
         }
         Optional<Host> host = placement(deployment, deployment.template(), now)
                 .choose()
-                .filter(chosen -> byHost.getOrDefault(chosen, 0) + 2 <= most);
+                .filter(chosen -> !chosen.isRemovable() && byHost.getOrDefault(chosen, 0) + 2 <= most);
         host.ifPresent(chosen -> deployment.addMover(newReplica(deployment, deployment.template(), chosen, now)));
         return host.isPresent();
     }
@@ -275,17 +281,24 @@ final class DeploymentReconciler {
     private void endOverdue(DeploymentState deployment, long now) {
         for (Replica replica : deployment.replicas()) {
             if (replica.life() instanceof Draining draining && draining.deadlineMicros() <= now) {
-                deployment.move(
-                        replica,
-                        workers.contains(deployment.id())
-                                ? new Draining(draining.orderDueMicros(), Micros.NEVER, draining.reason())
-                                : draining.toStopped(now, "did not finish in time"));
+                deployment.move(replica, afterDeadline(replica, draining, now));
             } else if (replica.life() instanceof Stopped stopped
                     && stopped.isOver(now)
                     && replica.host().isReachable()) {
                 deployment.forget(replica);
             }
         }
+    }
+
+    private ReplicaLife afterDeadline(Replica replica, Draining draining, long now) {
+        if (workers.contains(replica.id().deployment())) {
+            return new Draining(draining.orderDueMicros(), Micros.NEVER, draining.reason());
+        }
+        // An earlier controller may have let it drain without a deadline.
+        return replica.host().node().drainsWithoutDeadline()
+                ? new Draining(
+                        draining.orderDueMicros(), Micros.after(now, timing.orderTimeoutMicros()), draining.reason())
+                : draining.toStopped(now, "did not finish in time");
     }
 
     private Placement placement(DeploymentState deployment, ReplicaTemplate template, long now) {
@@ -297,7 +310,8 @@ final class DeploymentReconciler {
         return new Placement(
                 hosts.all().stream().filter(host -> host.takesReplicas(version)).toList(),
                 template.resources(),
-                deployment.replicas(Replica::isServing),
+                deployment.replicas(
+                        replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
                 host -> deployment.backoff().failuresOn(host) + slow.getOrDefault(host, 0));
     }
 
@@ -311,8 +325,10 @@ final class DeploymentReconciler {
         for (Replica replica : victims) {
             String reason = replica.flaw().isEmpty() ? why : "replaced: " + replica.flaw();
             if (replica.life() instanceof Running running) {
-                deployment.move(
-                        replica, running.toDraining(now, drainDeadline(deployment, replica.version(), now), reason));
+                boolean hasTime =
+                        replica.host().phase() == Phase.CLOSED && replica.flaw().isEmpty();
+                long deadline = hasTime ? Micros.NEVER : drainDeadline(deployment, replica.version(), now);
+                deployment.move(replica, running.toDraining(now, deadline, reason));
             } else if (replica.isStarting() && workers.contains(deployment.id())) {
                 // It may have started and taken jobs since its host's last report.
                 deployment.move(replica, new Draining(now, Micros.NEVER, reason));

@@ -41,6 +41,12 @@ final class DeploymentState {
     private @Nullable Replica mover;
 
     private int target = UNSET;
+    /** Replicas of the target that found no room and that the load does not need; they are not started. */
+    private int forgone;
+
+    /** Hosts with room for the replacements of replicas on a closed host. */
+    private List<ProcessId> reserved = List.of();
+
     private int pending;
     private String shortage = "";
     private String misfit = "";
@@ -151,6 +157,7 @@ final class DeploymentState {
         wanted = null;
         endTrial();
         target = UNSET;
+        forgone = 0;
         endInquiry();
         hang.end();
         setPending(0, "");
@@ -203,7 +210,46 @@ final class DeploymentState {
     }
 
     void setTarget(int replicaCount) {
+        forgone = Math.max(0, forgone - Math.max(0, target - replicaCount));
         target = replicaCount;
+    }
+
+    /** The target as it was set. */
+    int fullTarget() {
+        return target;
+    }
+
+    int forgone() {
+        return forgone;
+    }
+
+    /** Gives up replicas without room as far as the load does not need them, or takes them back. Returns whether that changed. */
+    boolean need(int replicaCount) {
+        int before = forgone;
+        int withoutRoom = pending > 0 ? Math.max(forgone, target - placed()) : forgone;
+        forgone = Math.max(0, Math.min(withoutRoom, target - replicaCount));
+        return forgone != before;
+    }
+
+    /** Replicas that start or run on hosts that keep them. */
+    int placed() {
+        return count(replica ->
+                replica.isServing() && !isTried(replica) && !replica.host().isVacated());
+    }
+
+    void reserve(List<ProcessId> hosts) {
+        reserved = hosts;
+    }
+
+    /** The host for the next replica; null if none is reserved. */
+    @Nullable
+    ProcessId takeReserved() {
+        if (reserved.isEmpty()) {
+            return null;
+        }
+        ProcessId next = reserved.get(0);
+        reserved = reserved.subList(1, reserved.size());
+        return next;
     }
 
     /** Until a target has been set, the observed replicas are kept. */
@@ -212,7 +258,7 @@ final class DeploymentState {
     }
 
     int target() {
-        return hasTarget() ? target : count(replica -> replica.isServing() && !isTried(replica));
+        return hasTarget() ? target - forgone : count(replica -> replica.isServing() && !isTried(replica));
     }
 
     void setPending(int replicaCount, String why) {
@@ -335,7 +381,7 @@ final class DeploymentState {
                 && replicas.stream()
                         .allMatch(replica -> replica.isRunning()
                                 && isCurrent(replica)
-                                && !replica.host().isLeaving());
+                                && !replica.host().isVacated());
     }
 
     /** The replica is gone; its resources are free. */

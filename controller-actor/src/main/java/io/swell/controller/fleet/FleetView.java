@@ -74,7 +74,15 @@ public record FleetView(
                 replacing(deployment),
                 starting(deployment, now),
                 leaving(deployment),
-                pending(deployment));
+                pending(deployment),
+                forgone(deployment));
+    }
+
+    private static String forgone(DeploymentState deployment) {
+        return deployment.forgone() == 0
+                ? ""
+                : "%d of the target found no room and %s no longer needed"
+                        .formatted(deployment.forgone(), deployment.forgone() == 1 ? "is" : "are");
     }
 
     /** Joins the sentences that are not empty. */
@@ -131,7 +139,7 @@ public record FleetView(
 
     private static String leaving(DeploymentState deployment) {
         int leaving = deployment.count(
-                replica -> replica.isRunning() && replica.host().isLeaving());
+                replica -> replica.isRunning() && replica.host().isVacated());
         return leaving == 0 ? "" : "%d on nodes that leave, until replaced".formatted(leaving);
     }
 

@@ -1,10 +1,12 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
+import io.swell.shared.protocol.hosts.HostNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Host {
 
-    /** Amounts closer than this, relative to what the host has, are equal: ten times 0.1 fits into 1. */
-    private static final double TOLERANCE = 1e-9;
-
     private final ProcessId id;
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
     private ResourceAmounts resources = ResourceAmounts.NONE;
     private boolean leaving;
+    private @Nullable HostNode node;
+    private boolean closed;
+    private boolean removable;
     private boolean reachable;
     private long sequence = HostChanges.EVERYTHING;
     private @Nullable Map<String, Double> free;
@@ -49,8 +51,10 @@ final class Host {
     boolean accept(HostChanges changes) {
         boolean isNews = sequence == HostChanges.EVERYTHING
                 || leaving != changes.leaving()
+                || node().sealed() != changes.node().map(HostNode::sealed).orElse(false)
                 || !resources.equals(changes.resources());
         sequence = changes.sequence();
+        node = changes.node().orElse(null);
         if (isNews) {
             leaving = changes.leaving();
             resources = changes.resources();
@@ -75,8 +79,63 @@ final class Host {
         return leaving;
     }
 
+    HostNode node() {
+        return node == null ? HostNode.OUTSIDE : node;
+    }
+
+    /** Whether it has version 0.2. */
+    boolean isOlder() {
+        return node == null;
+    }
+
+    void setRemovable(boolean isRemovable) {
+        removable = isRemovable;
+    }
+
+    /** Whether it is in a pool and cannot run the controller. Replicas are packed on such hosts. */
+    boolean isRemovable() {
+        return removable;
+    }
+
+    void setClosed(boolean isClosed) {
+        closed = isClosed;
+    }
+
+    Phase phase() {
+        if (leaving) {
+            return Phase.LEAVING;
+        }
+        if (node().sealed()) {
+            return Phase.SEALED;
+        }
+        return closed ? Phase.CLOSED : Phase.OPEN;
+    }
+
+    /** Whether its replicas must be replaced elsewhere. */
+    boolean isVacated() {
+        return phase() != Phase.OPEN;
+    }
+
     boolean takesReplicas() {
-        return reachable && !leaving;
+        return reachable && !isVacated();
+    }
+
+    /** The largest share of a resource that starting and running replicas take. */
+    double fill() {
+        double fullest = 0;
+        for (Map.Entry<String, Double> offered : resources.amounts().entrySet()) {
+            double used = 0;
+            for (Replica replica : replicas.values()) {
+                used += replica.isServing() ? replica.held().amounts().getOrDefault(offered.getKey(), 0.0) : 0;
+            }
+            fullest = Math.max(fullest, used / offered.getValue());
+        }
+        return fullest;
+    }
+
+    /** Whether a replica starts or runs here. */
+    boolean serves() {
+        return replicas.values().stream().anyMatch(Replica::isServing);
     }
 
     /** Whether it takes replicas of that version, as far as it is known. */
@@ -158,10 +217,11 @@ final class Host {
     /** @param released resources that would be free in addition */
     boolean hasRoomFor(ResourceAmounts need, Map<String, Double> released) {
         return need.amounts().entrySet().stream()
-                .allMatch(amount -> amount.getValue()
-                        <= free(amount.getKey())
-                                + released.getOrDefault(amount.getKey(), 0.0)
-                                + TOLERANCE * Math.max(1, resources.amounts().getOrDefault(amount.getKey(), 0.0)));
+                .allMatch(amount -> Packing.roomFor(
+                                amount.getValue(),
+                                free(amount.getKey()) + released.getOrDefault(amount.getKey(), 0.0),
+                                resources.amounts().getOrDefault(amount.getKey(), 0.0))
+                        >= 1);
     }
 
     /** How many replicas with this need would fit, with a fraction. If they need nothing, an emptier host has more room. */

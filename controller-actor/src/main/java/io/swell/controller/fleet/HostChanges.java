@@ -4,8 +4,10 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaving whether the host leaves, so that its replicas must be replaced
  * @param changed present states of replicas that are new or changed since the base
  * @param removed replicas that ended since the base; none in an inventory
+ * @param node empty from a host of version 0.2
  */
 public record HostChanges(
         ProcessId host,
@@ -27,7 +30,8 @@ public record HostChanges(
         ResourceAmounts resources,
         boolean leaving,
         List<ObservedReplica> changed,
-        List<ReplicaId> removed) {
+        List<ReplicaId> removed,
+        Optional<HostNode> node) {
 
     /** The base of an inventory. */
     public static final long EVERYTHING = 0;
@@ -35,6 +39,18 @@ public record HostChanges(
     public HostChanges {
         changed = List.copyOf(changed);
         removed = List.copyOf(removed);
+    }
+
+    /** Of a host of version 0.2. */
+    public HostChanges(
+            ProcessId host,
+            long base,
+            long sequence,
+            ResourceAmounts resources,
+            boolean leaving,
+            List<ObservedReplica> changed,
+            List<ReplicaId> removed) {
+        this(host, base, sequence, resources, leaving, changed, removed, Optional.empty());
     }
 
     boolean isWhole() {

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,9 @@ final class Hosts {
     private final Map<ProcessId, Host> hosts = new TreeMap<>();
     private final Set<ProcessId> unreachable = new HashSet<>();
     private final Set<ProcessId> gone = new LinkedHashSet<>();
+    private final Set<ProcessId> mayRunController = new HashSet<>();
     private final long settledAtMicros;
+    private NodeSupply supply = NodeSupply.NONE;
     private Map<String, Double> largest = Map.of();
     private @Nullable Set<ProcessId> expected;
     private boolean complete;
@@ -46,10 +50,47 @@ final class Hosts {
      */
     boolean isComplete(long now) {
         if (!complete) {
-            complete = now >= settledAtMicros
-                    || (expected != null && expected.stream().allMatch(this::isAccountedFor));
+            complete = now >= settledAtMicros || haveAllReported();
         }
         return complete;
+    }
+
+    /** Whether that holds now, without regard to the time. */
+    boolean haveAllReported() {
+        return expected != null && expected.stream().allMatch(this::isAccountedFor);
+    }
+
+    /** Hosts that have reported or are expected to. */
+    int members() {
+        return Math.max(hosts.size(), expected == null ? 0 : expected.size());
+    }
+
+    void setSupply(NodeSupply pools) {
+        supply = pools;
+    }
+
+    NodeSupply supply() {
+        return supply;
+    }
+
+    /** To be called before the process reports. */
+    void mayRunController(ProcessId process) {
+        mayRunController.add(process);
+    }
+
+    Kind kindOf(Host host) {
+        if (host.isOlder()) {
+            return Kind.OLDER;
+        }
+        return mayRunController.contains(host.id()) ? Kind.MAY_RUN_CONTROLLER : Kind.PLAIN;
+    }
+
+    /** The versions of which the host has said that they cannot start there. */
+    static Set<String> refusedBy(Host host) {
+        return host.unable().entrySet().stream()
+                .filter(version -> !version.getValue().equals(UNCHECKED))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     boolean wasComplete() {
@@ -99,6 +140,7 @@ final class Hosts {
     @Nullable
     Host remove(ProcessId process) {
         unreachable.remove(process);
+        mayRunController.remove(process);
         gone.add(process);
         if (gone.size() > REMEMBERED_GONE) {
             gone.remove(gone.iterator().next());
@@ -129,9 +171,9 @@ final class Hosts {
         return unable;
     }
 
-    /** Why these resources fit on no host, even an empty one; blank if they fit, or while no host is known. */
+    /** Why these resources fit on no host, even an empty one; blank if they fit one or a pool, or while no host is known. */
     String whyNeverFits(ResourceAmounts need) {
-        if (hosts.isEmpty()) {
+        if (hosts.isEmpty() || supply.fits(need)) {
             return "";
         }
         return new TreeMap<>(need.amounts())

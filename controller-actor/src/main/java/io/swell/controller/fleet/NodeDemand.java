@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Number of replica hosts that the cluster needs. Tools that add and remove machines read it as a metric.
+ * Number of replica hosts that a cluster without pools needs. Tools that add and remove machines read it as a metric.
  *
- * <p>While replicas find no room, hosts are missing: each is taken to be like the present one that holds most of these replicas.
+ * <p>While replicas find no room, hosts are missing: each is taken to be like the present one that holds most of these replicas. Empty hosts do not
+ * count then, or a scaler that adds the wrong kind would never stop.
  * Otherwise a host can go if all its replicas fit on others. A replica that declares no resources keeps its host, since
  * it is unknown where else it would fit.
  *
@@ -20,20 +21,19 @@ import java.util.Map;
  */
 public record NodeDemand(int present, int wanted) {
 
-    /** Amounts closer than this, relative to their number, are equal: ten times 0.1 fits into 1. */
-    private static final double TOLERANCE = 1e-9;
-
     /** Replicas that are alike and fit on no host. */
     record Unplaced(ResourceAmounts need, int replicas) {}
 
     /** The free resources and the replicas of a host, present or to be added. */
     private static final class Room {
 
+        private final ResourceAmounts size;
         private final Map<String, Double> free;
         private final Map<ResourceAmounts, Integer> replicas = new LinkedHashMap<>();
         private boolean mustStay;
 
         Room(ResourceAmounts resources) {
+            this.size = resources;
             this.free = new HashMap<>(resources.amounts());
         }
 
@@ -49,10 +49,13 @@ public record NodeDemand(int present, int wanted) {
 
         int fits(ResourceAmounts need) {
             double most = need.amounts().entrySet().stream()
-                    .mapToDouble(amount -> free.getOrDefault(amount.getKey(), 0.0) / amount.getValue())
+                    .mapToDouble(amount -> Packing.roomFor(
+                            amount.getValue(),
+                            free.getOrDefault(amount.getKey(), 0.0),
+                            size.amounts().getOrDefault(amount.getKey(), 0.0)))
                     .min()
                     .orElse(Integer.MAX_VALUE);
-            return (int) Math.max(0, most * (1 + TOLERANCE) + TOLERANCE);
+            return (int) Math.max(0, most);
         }
 
         /** Places as many of {@code count} replicas as fit, and returns their number. */
@@ -71,8 +74,14 @@ public record NodeDemand(int present, int wanted) {
 
     static NodeDemand of(Collection<Host> hosts, Collection<Unplaced> unplaced) {
         int present = (int) hosts.stream().filter(host -> !host.isLeaving()).count();
-        return new NodeDemand(
-                present, unplaced.isEmpty() ? present - superfluous(hosts) : present + missing(unplaced, hosts));
+        if (unplaced.isEmpty()) {
+            return new NodeDemand(present, present - superfluous(hosts));
+        }
+        int useless = (int) hosts.stream()
+                .filter(host -> host.takesReplicas() && host.size() == 0)
+                .filter(host -> unplaced.stream().noneMatch(alike -> host.hasRoomFor(alike.need())))
+                .count();
+        return new NodeDemand(present, present - useless + missing(unplaced, hosts));
     }
 
     private static int missing(Collection<Unplaced> unplaced, Collection<Host> hosts) {

@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses hosts for new replicas of one deployment. Of the hosts that can be reached, do not leave and have room, it
- * takes the one with the fewest recent failed or long starts of the deployment, then with the fewest of its replicas,
- * then with most room, then the first in order. Failures come first because a broken host is also the emptiest one,
- * which would be chosen for ever.
+ * takes the one with the fewest recent failed or long starts of the deployment: a broken host is also the emptiest one,
+ * which would be chosen for ever. Then come hosts that stay anyway, over which replicas are spread: the one with the
+ * fewest of its replicas, then with most room, then the first in order. Nodes of pools come last, by {@link Packing}.
  */
 final class Placement {
 
@@ -34,16 +35,39 @@ final class Placement {
         this.need = need;
         placed.forEach(replica -> replicas.merge(replica.host().id(), 1, Integer::sum));
         this.order = Comparator.<Host>comparingInt(host -> failuresOn.applyAsInt(host.id()))
+                .thenComparingLong(host -> host.isRemovable() ? packingRank(host) : -1)
                 .thenComparingInt(host -> replicas.getOrDefault(host.id(), 0))
                 .thenComparing(Comparator.comparingDouble((Host host) -> host.roomFor(need))
                         .reversed())
                 .thenComparing(Host::id);
     }
 
+    /** Replicas that declare no resources are spread, since all of them would fit on one node. */
+    private long packingRank(Host host) {
+        if (need.amounts().isEmpty()) {
+            return 0;
+        }
+        return Packing.rank(
+                Packing.scarceKinds(host.resources()) - Packing.scarceKinds(need),
+                !host.serves(),
+                replicas.size() == 1 && replicas.getOrDefault(host.id(), 0) == 1,
+                host.roomFor(need));
+    }
+
     /** Chooses a host. The caller must add the replica to it before the next call. */
     Optional<Host> choose() {
-        Optional<Host> chosen =
-                candidates.stream().filter(host -> host.hasRoomFor(need)).min(order);
+        return choose(null);
+    }
+
+    /** @param reserved the host that the node planner has chosen for the replica; null for none */
+    Optional<Host> choose(@Nullable ProcessId reserved) {
+        Optional<Host> chosen = candidates.stream()
+                .filter(host -> host.hasRoomFor(need))
+                .min(
+                        reserved == null
+                                ? order
+                                : Comparator.comparing((Host host) -> !host.id().equals(reserved))
+                                        .thenComparing(order));
         chosen.ifPresent(host -> replicas.merge(host.id(), 1, Integer::sum));
         return chosen;
     }

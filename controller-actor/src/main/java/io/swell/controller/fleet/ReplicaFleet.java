@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.controller.fleet.HostChanges.Reception;
@@ -9,6 +10,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,9 @@ public final class ReplicaFleet {
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
     private final Observations observations;
+    private final Set<DeploymentId> forgoing = new HashSet<>();
+    private int nodesBeforeMoves;
+    private long hostNews;
     private boolean began;
     private long latestMicros;
 
@@ -120,10 +126,88 @@ public final class ReplicaFleet {
         if (state == null || !state.isDeployed()) {
             throw new IllegalArgumentException("target needs a deployment that was deployed, was: " + deployment);
         }
-        if (!state.hasTarget() || state.target() != replicas) {
+        if (!state.hasTarget() || state.fullTarget() != replicas) {
             state.setTarget(replicas);
             attention.touch(deployment);
         }
+    }
+
+    /**
+     * Gives up replicas that found no room and that only a delay keeps in the target. They are started once they are needed again.
+     *
+     * @param needed replicas that a deployment's load needs now
+     */
+    public void forgoUnneeded(ToIntFunction<DeploymentId> needed) {
+        forgoing.addAll(attention.unplaced());
+        forgoing.removeIf(id -> {
+            DeploymentState state = deployments.get(id);
+            if (state == null || !state.isDeployed()) {
+                return true;
+            }
+            if (state.need(needed.applyAsInt(id))) {
+                attention.touch(id);
+            }
+            return state.forgone() == 0;
+        });
+    }
+
+    /** Sets the node pools, before the first host reports. */
+    public void setSupply(NodeSupply pools) {
+        hosts.setSupply(pools);
+    }
+
+    /** Notes a process that is never removed, before it reports. */
+    public void mayRunController(ProcessId process) {
+        hosts.mayRunController(process);
+    }
+
+    /**
+     * The host gets no more replicas. Its own are replaced, and then drain without a deadline.
+     *
+     * @param destinations by deployment, a host with room for each replacement
+     */
+    public void close(ProcessId process, Map<DeploymentId, List<ProcessId>> destinations) {
+        destinations.forEach((deployment, to) -> state(deployment).reserve(to));
+        setClosed(process, true);
+    }
+
+    /** The host takes replicas again, and keeps those that do not drain yet. */
+    public void open(ProcessId process) {
+        setClosed(process, false);
+    }
+
+    private void setClosed(ProcessId process, boolean isClosed) {
+        Host host = hosts.find(process);
+        if (host != null) {
+            host.setClosed(isClosed);
+            touchAllOn(host);
+            attention.touchUnplaced();
+        }
+    }
+
+    /** The answers of the {@link NodeSupply} may have changed. */
+    public void supplyChanged() {
+        attention.touchUnplaced();
+    }
+
+    /** Whether the deployment has replicas without room, for which a pool adds a node. */
+    public boolean awaitsNode(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state != null && RollingUpdate.awaitsNode(state, hosts);
+    }
+
+    /** Grows when a host joins, leaves, is sealed or is gone. */
+    public long hostNews() {
+        return hostNews;
+    }
+
+    /**
+     * What the node planner sees.
+     *
+     * @param needed replicas of a deployment for which nodes are bought
+     */
+    public FleetSnapshot snapshot(ToIntFunction<DeploymentId> needed) {
+        return FleetSnapshot.of(hosts, deployments.values(), needed, latestMicros);
     }
 
     /** Sets the processes that may have replicas. The fleet is complete once each has reported or is gone. */
@@ -153,6 +237,9 @@ public final class ReplicaFleet {
         boolean isNews = host.accept(changes);
         observations.fold(host, changes, latestMicros);
         if (isNews) {
+            hostNews++;
+            host.setRemovable(hosts.kindOf(host) == Kind.PLAIN
+                    && hosts.supply().isPool(host.node().pool()));
             touchAllOn(host);
             attention.touchUnplaced();
             touchAllIfLargestChanged();
@@ -197,6 +284,7 @@ public final class ReplicaFleet {
     public void hostGone(ProcessId process, long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
         Host host = hosts.remove(process);
+        hostNews++;
         if (host != null) {
             for (Replica replica : host.replicas()) {
                 state(replica.id().deployment()).forget(replica);
@@ -233,6 +321,7 @@ public final class ReplicaFleet {
     private boolean spread() {
         if (spreading.dueMicros() <= latestMicros) {
             spreading.start(deployments());
+            nodesBeforeMoves = nodeDemand().wanted();
         }
         boolean begun = false;
         while (spreading.hasNext(hosts.replicas())) {
@@ -247,6 +336,7 @@ public final class ReplicaFleet {
     }
 
     private void finish(DeploymentState deployment, OrderBook orders) {
+        deployment.reserve(List.of());
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiryEndsMicros(timing.orderTimeoutMicros()));
@@ -342,16 +432,27 @@ public final class ReplicaFleet {
         return state == null || FleetView.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
-    /** Number of hosts needed for all replicas, including those for which there is no room. */
+    /**
+     * Number of hosts needed for all replicas, including those for which there is no room. Until all hosts have reported it is
+     * the number of members, and replicas that are being spread do not count twice: an outside scaler would act on either.
+     */
     public NodeDemand nodeDemand() {
-        return NodeDemand.of(
+        List<DeploymentState> lacking =
+                attention.unplaced().stream().sorted().map(this::state).toList();
+        NodeDemand demand = NodeDemand.of(
                 hosts.all(),
-                deployments.values().stream()
-                        .filter(deployment ->
-                                deployment.pending() > 0 && deployment.misfit().isEmpty())
+                lacking.stream()
+                        .filter(deployment -> deployment.misfit().isEmpty())
                         .map(deployment ->
                                 new NodeDemand.Unplaced(deployment.template().resources(), deployment.pending()))
                         .toList());
+        if (!isComplete() || deployments.values().stream().anyMatch(each -> each.isDeployed() && !each.hasTarget())) {
+            return new NodeDemand(demand.present(), Math.max(1, hosts.members()));
+        }
+        if (!lacking.isEmpty()) {
+            return new NodeDemand(demand.present(), Math.max(1, demand.wanted()));
+        }
+        return spreading.isUnderWay() ? new NodeDemand(demand.present(), nodesBeforeMoves) : demand;
     }
 
     /** Replicas that run or start, which a new controller adopts as target. */

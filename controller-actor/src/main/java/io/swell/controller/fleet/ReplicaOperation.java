@@ -14,7 +14,13 @@ public sealed interface ReplicaOperation {
     record Start(ReplicaId replica, ProcessId host, ReplicaTemplate template) implements ReplicaOperation {}
 
     /** Finish running requests, and accept no new ones. */
-    record Drain(ReplicaId replica, ProcessId host, String reason) implements ReplicaOperation {}
+    record Drain(ReplicaId replica, ProcessId host, String reason, boolean withoutDeadline)
+            implements ReplicaOperation {
+
+        public Drain(ReplicaId replica, ProcessId host, String reason) {
+            this(replica, host, reason, false);
+        }
+    }
 
     /** End it now, with its running requests; also removes a replica that failed or has drained. */
     record Stop(ReplicaId replica, ProcessId host, String reason) implements ReplicaOperation {}

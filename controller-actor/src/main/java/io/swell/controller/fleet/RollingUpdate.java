@@ -60,7 +60,7 @@ final class RollingUpdate {
         return first(
                 surplus(census),
                 deployment,
-                r -> r.isServing() && deployment.isCurrent(r) && !r.host().isLeaving());
+                r -> r.isServing() && deployment.isCurrent(r) && !r.host().isVacated());
     }
 
     /** Older replicas that the newer ones have replaced. */
@@ -83,17 +83,42 @@ final class RollingUpdate {
         return deployment.backoff().hasEarlyCrashes() ? 0 : census.ready();
     }
 
-    /** Replicas on hosts that leave, if they have been replaced, or if there is no room elsewhere. */
-    static List<Replica> replaced(DeploymentState deployment, Census census) {
-        return first(
-                replacedCount(deployment, census),
-                deployment,
-                r -> r.isRunning() && r.host().isLeaving());
+    /**
+     * Replicas on hosts that leave or are closed, if they have been replaced. Those on hosts that leave come first, and also go if
+     * there is no room elsewhere and no node can be added.
+     */
+    static List<Replica> replaced(DeploymentState deployment, Census census, Hosts hosts) {
+        int count = replacedCount(deployment, census, hosts);
+        return count <= 0
+                ? List.of()
+                : VictimOrder.rank(deployment.replicas(
+                                r -> r.isRunning() && r.host().isVacated() && !deployment.isTried(r)))
+                        .stream()
+                        .sorted(Comparator.comparing(replica -> !replica.host().isLeaving()))
+                        .limit(count)
+                        .toList();
     }
 
-    private static int replacedCount(DeploymentState deployment, Census census) {
-        int awaited = census.target() - deployment.pending() - census.outdated() - replacing(deployment, census);
-        return census.leaving() - Math.max(0, awaited);
+    private static int replacedCount(DeploymentState deployment, Census census, Hosts hosts) {
+        if (census.leaving() == 0) {
+            return 0;
+        }
+        int awaited = census.target() - census.outdated() - replacing(deployment, census);
+        int replaced = census.leaving() - Math.max(0, awaited);
+        if (awaitsNode(deployment, hosts)) {
+            return replaced;
+        }
+        int ending = deployment.count(r -> r.isRunning() && r.host().isLeaving() && !deployment.isTried(r));
+        return Math.max(replaced, ending - Math.max(0, awaited - deployment.pending()));
+    }
+
+    /** Whether replicas have found no room, and a pool adds a node for them. */
+    static boolean awaitsNode(DeploymentState deployment, Hosts hosts) {
+        return deployment.pending() > 0
+                && hosts.supply()
+                        .mayGrowFor(
+                                deployment.template().resources(),
+                                deployment.template().version());
     }
 
     /** Whether some running replicas are removed while others stay, so that idle ones should be chosen. */
@@ -101,7 +126,7 @@ final class RollingUpdate {
         return census.target() > 0
                 && (surplus(census) > census.starting()
                         || redundantCount(deployment, census) > 0
-                        || isSome(replacedCount(deployment, census), census.leaving())
+                        || isSome(replacedCount(deployment, census, hosts), census.leaving())
                         || !makeRoom(deployment, hosts).isEmpty());
     }
 
@@ -111,7 +136,7 @@ final class RollingUpdate {
      * the room that was made before, only replicas that do not work go.
      */
     static List<List<Replica>> makeRoom(DeploymentState deployment, Hosts hosts) {
-        if (deployment.pending() == 0 || isUnsettled(deployment)) {
+        if (deployment.pending() == 0 || isUnsettled(deployment) || awaitsNode(deployment, hosts)) {
             return List.of();
         }
         List<Replica> candidates = VictimOrder.rank(deployment.replicas(isOutdated(deployment)
@@ -160,7 +185,7 @@ final class RollingUpdate {
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {
         return replica -> replica.isRunning()
                 && deployment.isOutdated(replica)
-                && !replica.host().isLeaving();
+                && !replica.host().isVacated();
     }
 
     private static List<Replica> first(int count, DeploymentState deployment, Predicate<Replica> which) {
@@ -170,7 +195,7 @@ final class RollingUpdate {
     }
 
     /**
-     * Numbers of a deployment's replicas by state. Replicas on hosts that leave count only as {@code leaving}: they serve
+     * Numbers of a deployment's replicas by state. Replicas on hosts that leave or are closed count only as {@code leaving}: they serve
      * until they have been replaced.
      *
      * @param target present target
@@ -180,7 +205,7 @@ final class RollingUpdate {
      * @param running of the current version
      * @param ready running replicas whose hosts can be reached
      * @param outdated running replicas that must be replaced for another reason, such as an older version
-     * @param leaving running on hosts that leave
+     * @param leaving running on hosts that leave or are closed
      */
     record Census(int target, int starting, int slow, int stuck, int running, int ready, int outdated, int leaving) {
 
@@ -196,7 +221,7 @@ final class RollingUpdate {
                 if (deployment.isTried(replica)) {
                     continue;
                 }
-                if (replica.host().isLeaving()) {
+                if (replica.host().isVacated()) {
                     leaving += replica.isRunning() ? 1 : 0;
                 } else if (!deployment.isCurrent(replica)) {
                     outdated += replica.isRunning() ? 1 : 0;

@@ -49,6 +49,10 @@ final class Spreading {
         return waiting.remove();
     }
 
+    boolean isUnderWay() {
+        return !moving.isEmpty();
+    }
+
     boolean isMoving(DeploymentId deployment) {
         return moving.contains(deployment);
     }

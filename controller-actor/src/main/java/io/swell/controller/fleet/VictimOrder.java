@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Which replicas go first when there are too many: those still starting (no request uses them), then those on hosts
  * that cannot be reached, then those that hang, then those with the fewest requests that a drain might lose, then those on
- * the most crowded host (what is left stays spread), then the newest.
+ * the emptiest node of a pool (so that it can go), then those on the most crowded host (what is left stays spread), then the newest.
  */
 final class VictimOrder {
 
@@ -36,15 +36,25 @@ final class VictimOrder {
         for (Replica replica : firstToGoOnItsHost) {
             levels.put(replica, left.merge(replica.host().id(), -1, Integer::sum));
         }
+        Map<Host, Double> fills = new HashMap<>();
+        Comparator<Host> emptiestFirst = Comparator.comparing((Host host) -> !host.isRemovable())
+                .thenComparing((one, other) -> one.isRemovable() ? compareFills(one, other, fills) : 0);
         return replicas.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
                         .thenComparing(VictimOrder::works)
                         .thenComparingInt(Replica::requestsAtRisk)
+                        .thenComparing(Replica::host, emptiestFirst)
                         .thenComparing(
                                 Comparator.<Replica>comparingInt(levels::get).reversed())
                         .thenComparing(NEWEST_FIRST))
                 .toList();
+    }
+
+    /** Of equally full nodes, all deployments empty the same one. */
+    private static int compareFills(Host one, Host other, Map<Host, Double> fills) {
+        int byFill = Double.compare(fills.computeIfAbsent(one, Host::fill), fills.computeIfAbsent(other, Host::fill));
+        return byFill != 0 ? byFill : other.id().compareTo(one.id());
     }
 
     private static boolean works(Replica replica) {

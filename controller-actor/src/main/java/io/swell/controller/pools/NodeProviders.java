@@ -44,6 +44,15 @@ public final class NodeProviders {
         }
     }
 
+    /**
+     * Checks that the provider can be created, with the class loader of this thread.
+     *
+     * @throws InvalidConfiguration if not
+     */
+    public static void check(NodePoolConfig pool, Config root) {
+        create(pool, root, Thread.currentThread().getContextClassLoader()).close();
+    }
+
     private static NodeProvider construct(Class<? extends NodeProvider> type, NodePoolConfig pool, Config root)
             throws ReflectiveOperationException {
         try {

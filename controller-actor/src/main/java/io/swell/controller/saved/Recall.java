@@ -87,6 +87,11 @@ public final class Recall {
         return await(Kind.POLICY, next);
     }
 
+    /** Reads what was measured of the node pools, along with the {@link #policies} that follow. */
+    public void nodePools() {
+        read(Kind.POLICY.key(SavedTexts.NODE_POOLS), nodes);
+    }
+
     /** Names of the policies that have a state, by the key of its map. */
     private static Map<String, String> withState(Collection<DeploymentConfig> deployed) {
         return deployed.stream()

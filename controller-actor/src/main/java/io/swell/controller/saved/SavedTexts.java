@@ -45,6 +45,9 @@ public final class SavedTexts {
     /** The only applied entry that belongs to no deployment: the names of those have no dot. */
     private static final String INTERVAL = "metrics-pusher.interval";
 
+    /** What was measured of the node pools is saved like the state of a policy, which nodes of version 0.2 keep without reading. */
+    static final String NODE_POOLS = "swell-node-pools";
+
     /** In place of the time of an operator's command: the controller made the change by itself. */
     private static final long DECIDED = -1;
 
@@ -137,6 +140,18 @@ public final class SavedTexts {
                 .map(KeptState::parse)
                 .filter(kept -> kept.policy().equals(deployment.autoscaling().policy()))
                 .map(KeptState::state);
+    }
+
+    /** What another controller has measured of the node pools. */
+    public Optional<byte[]> nodePools() {
+        return Optional.ofNullable(read(Kind.POLICY).get(NODE_POOLS))
+                .map(KeptState::parse)
+                .filter(kept -> kept.policy().equals(NODE_POOLS))
+                .map(KeptState::state);
+    }
+
+    public void saveNodePools(byte[] measured) {
+        write(change(Kind.POLICY, NODE_POOLS, new KeptState(term, NODE_POOLS, measured).text(), DECIDED), TO_MAJORITY);
     }
 
     /** The configurations that other controllers saved. */

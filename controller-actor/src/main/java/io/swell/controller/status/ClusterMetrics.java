@@ -7,9 +7,11 @@ import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.load.ProcessView;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.Term;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -17,6 +19,7 @@ import java.util.OptionalDouble;
  *
  * @param lagMicros how long the last message waited for the controller
  * @param decisions changes of a target so far in this term
+ * @param pools empty if none is configured; otherwise they say how many nodes are wanted
  */
 public record ClusterMetrics(
         Term term,
@@ -24,7 +27,19 @@ public record ClusterMetrics(
         NodeDemand nodes,
         List<OfDeployment> deployments,
         List<ProcessView> processes,
-        Map<Cause, Long> decisions) {
+        Map<Cause, Long> decisions,
+        Optional<NodesStatus> pools) {
+
+    /** Without node pools. */
+    public ClusterMetrics(
+            Term term,
+            long lagMicros,
+            NodeDemand nodes,
+            List<OfDeployment> deployments,
+            List<ProcessView> processes,
+            Map<Cause, Long> decisions) {
+        this(term, lagMicros, nodes, deployments, processes, decisions, Optional.empty());
+    }
 
     /** Asks for them. Only the controller's own process may. */
     public record GetMetrics(ActorRef<ClusterMetrics> replyTo) implements ControllerCommand.Local {}

@@ -10,6 +10,7 @@ import io.swell.controller.fleet.RoutableReplica;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.load.Receipt;
+import io.swell.controller.nodes.NodePlanner;
 import io.swell.controller.pace.ReportPace;
 import io.swell.controller.routes.PublishedRoutes;
 import io.swell.controller.status.ClusterMetrics.Cause;
@@ -25,6 +26,7 @@ import io.swell.shared.protocol.DeploymentAnswer;
 import io.swell.shared.protocol.HostsAnswer;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.RemovedAnswer;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
@@ -48,6 +50,7 @@ public final class StatusBoard {
     private final Term term;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
+    private final NodePlanner nodes;
     private final DeployedSpecs specs;
     private final DeploymentStatuses statuses;
     private long reports;
@@ -64,10 +67,16 @@ public final class StatusBoard {
      * @param wallOffsetMicros wall time less monotonic time; constant, so that a decision always has the same time
      */
     public StatusBoard(
-            Term term, Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long wallOffsetMicros) {
+            Term term,
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            NodePlanner nodes,
+            DeployedSpecs specs,
+            long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
+        this.nodes = nodes;
         this.specs = specs;
         this.statuses = new DeploymentStatuses(autoscaler, fleet, specs, wallOffsetMicros);
     }
@@ -114,7 +123,8 @@ public final class StatusBoard {
                 pace.lagMicros() / 1_000,
                 pager.deployments(),
                 pager.processes(),
-                new MessageCounts(reports, heartbeats, urgent, snapshots, refusedEntries, hostReports));
+                new MessageCounts(reports, heartbeats, urgent, snapshots, refusedEntries, hostReports),
+                from.equals(StatusPage.Cursor.START) ? nodes.status() : Optional.empty());
         return new StatusPage(status, pager.next(), pager.isLast());
     }
 
@@ -134,7 +144,8 @@ public final class StatusBoard {
                         .map(id -> metrics(Objects.requireNonNull(specs.config(id))))
                         .toList(),
                 autoscaler.load().view(nowMicros),
-                Map.copyOf(decisions));
+                Map.copyOf(decisions),
+                nodes.hasPools() ? Optional.of(nodes.status().orElse(NodesStatus.UNKNOWN)) : Optional.empty());
     }
 
     private OfDeployment metrics(DeploymentConfig config) {

@@ -7,9 +7,11 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.actor.typed.Terminated;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.swell.replica.host.ReplicaHostActor.Sealed;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class NodeHealth implements Extension {
     private volatile String ended = "";
 
     private volatile boolean leaving;
+    private volatile boolean sealed;
 
     private NodeHealth(ActorSystem<?> system) {
         this.system = system;
@@ -44,9 +47,14 @@ public final class NodeHealth implements Extension {
     /** Watches actors that must not end before the process leaves, since nothing restarts them. */
     public void needs(Map<ActorRef<?>, String> parts) {
         system.systemActorOf(
-                Behaviors.<Void>setup(context -> {
+                Behaviors.<Sealed>setup(context -> {
+                    system.eventStream().tell(new EventStream.Subscribe<>(Sealed.class, context.getSelf()));
                     parts.keySet().forEach(context::watch);
-                    return Behaviors.receive(Void.class)
+                    return Behaviors.receive(Sealed.class)
+                            .onAnyMessage(event -> {
+                                sealed = true;
+                                return Behaviors.same();
+                            })
                             .onSignal(Terminated.class, signal -> {
                                 ended = parts.getOrDefault(signal.getRef(), "part");
                                 return Behaviors.same();
@@ -74,6 +82,9 @@ public final class NodeHealth implements Extension {
     Optional<String> whyNotReady() {
         if (isLeaving()) {
             return Optional.of("this node is leaving");
+        }
+        if (sealed) {
+            return Optional.of("this node is empty, and its pool removes it");
         }
         return whyNotAlive().or(this::whyNotInCluster);
     }

@@ -26,6 +26,7 @@ import io.swell.shared.input.DurationText;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.OrderAnswer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -168,15 +169,19 @@ final class ManagementRoutes {
                         .status(0)
                         .thenCombine(
                                 DifferingNodes.find(system),
-                                (status, differing) -> JsonResponses.ok(view(status.deployments(), differing))),
+                                (status, differing) ->
+                                        JsonResponses.ok(view(status.deployments(), differing, status.nodes()))),
                 () -> controller
                         .last()
                         .all()
-                        .map(known -> JsonResponses.old(view(known.value(), List.of()), known.age())));
+                        .map(known ->
+                                JsonResponses.old(view(known.value(), List.of(), Optional.empty()), known.age())));
     }
 
-    private static DeploymentsView view(List<DeploymentStatus> deployments, List<String> differingNodes) {
-        return new DeploymentsView(deployments.stream().map(DeploymentView::of).toList(), differingNodes);
+    private static DeploymentsView view(
+            List<DeploymentStatus> deployments, List<String> differingNodes, Optional<NodesStatus> nodes) {
+        return new DeploymentsView(
+                deployments.stream().map(DeploymentView::of).toList(), differingNodes, nodes.orElse(null));
     }
 
     private CompletionStage<HttpResponse> deployment(DeploymentId deployment) {

@@ -63,6 +63,7 @@ final class StatusPages {
                 first.lagMillis(),
                 List.copyOf(deployments),
                 List.copyOf(processes),
-                first.messages());
+                first.messages(),
+                first.nodes());
     }
 }

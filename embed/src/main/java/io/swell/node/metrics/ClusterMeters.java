@@ -11,13 +11,16 @@ import io.swell.controller.load.ProcessView;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +47,12 @@ final class ClusterMeters {
                     "swell.nodes",
                     "",
                     "Nodes that can run replicas, without those that are leaving.",
-                    metrics -> metrics.nodes().present()),
-            new Figure(
-                    "swell.nodes.wanted",
-                    "",
-                    "Nodes that all replicas need, by their resources.",
-                    metrics -> metrics.nodes().wanted()));
+                    metrics -> metrics.nodes().present()));
+
+    /** With pools it has a row for each, and no row for all. */
+    private static final Figure NODES_WANTED = new Figure(
+            "swell.nodes.wanted", "", "Nodes that all replicas need, by their resources.", metrics -> metrics.nodes()
+                    .wanted());
 
     /** A gauge of each deployment for which it is a number. */
     private record DeploymentFigure(String name, String description, ToDoubleFunction<OfDeployment> value) {}
@@ -88,6 +91,7 @@ final class ClusterMeters {
     private final List<Gauge> gauges = new ArrayList<>();
     private final Map<DeploymentFigure, MultiGauge> byDeployment = new LinkedHashMap<>();
     private final MultiGauge reportAges;
+    private final MultiGauge wantedByPool;
     private final Map<Cause, Long> counted = new HashMap<>();
     private Term countedTerm = Term.NONE;
 
@@ -106,6 +110,9 @@ final class ClusterMeters {
                             .description(figure.description())
                             .register(registry));
         }
+        this.wantedByPool = MultiGauge.builder(NODES_WANTED.name())
+                .description(NODES_WANTED.description())
+                .register(registry);
         this.reportAges = MultiGauge.builder("swell.report.age")
                 .baseUnit("seconds")
                 .description("Time since the last load report of each node.")
@@ -126,6 +133,9 @@ final class ClusterMeters {
         latest = metrics;
         if (isNew) {
             FIGURES.forEach(this::register);
+            if (metrics.pools().isEmpty()) {
+                register(NODES_WANTED);
+            }
             registerDecisions();
         }
         Map<String, OfDeployment> named = new HashMap<>();
@@ -164,11 +174,28 @@ final class ClusterMeters {
                                 name -> Row.of(Tags.of("deployment", name), () -> value(figure, deployments.get(name))))
                         .toList(),
                 false));
+        wantedByPool.register(
+                pools().map(PoolStatus::name)
+                        .<Row<?>>map(name -> Row.of(Tags.of("pool", name), () -> wanted(name)))
+                        .toList(),
+                false);
         reportAges.register(
                 ages.keySet().stream()
                         .<Row<?>>map(node -> Row.of(Tags.of("node", node), () -> ages.getOrDefault(node, Double.NaN)))
                         .toList(),
                 false);
+    }
+
+    private Stream<PoolStatus> pools() {
+        return Optional.ofNullable(latest).flatMap(ClusterMetrics::pools).stream()
+                .flatMap(nodes -> nodes.pools().stream());
+    }
+
+    private double wanted(String pool) {
+        return pools().filter(each -> each.name().equals(pool))
+                .mapToDouble(PoolStatus::wanted)
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     private static double value(DeploymentFigure figure, @Nullable OfDeployment deployment) {

@@ -10,6 +10,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
+import java.util.Optional;
 
 /** Sends the reports of a host: changes at once, and again until the controller has acknowledged them. */
 final class HostReports {
@@ -25,6 +26,7 @@ final class HostReports {
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
     private final Departure departure;
+    private final PoolMember member;
     private final ControllerLink link;
     private final TimerScheduler<HostCommand> timers;
     private final ActorRef<HostCommand> host;
@@ -36,6 +38,7 @@ final class HostReports {
             ReplicaHostSettings settings,
             ReplicaInventory inventory,
             Departure departure,
+            PoolMember member,
             ControllerLink link,
             TimerScheduler<HostCommand> timers,
             ActorRef<HostCommand> host) {
@@ -43,6 +46,7 @@ final class HostReports {
         this.settings = settings;
         this.inventory = inventory;
         this.departure = departure;
+        this.member = member;
         this.link = link;
         this.timers = timers;
         this.host = host;
@@ -111,6 +115,7 @@ final class HostReports {
                 departure.hasBegun(),
                 everything ? inventory.toReport() : inventory.toReport(changed),
                 inventory.absent(changed),
-                host));
+                host,
+                Optional.of(member.toReport())));
     }
 }

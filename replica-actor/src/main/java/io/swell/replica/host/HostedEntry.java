@@ -28,6 +28,7 @@ public final class HostedEntry {
     private long blockedMillis;
     private String cycle = "";
     private boolean stopping;
+    private boolean withoutDeadline;
     private boolean living = true;
 
     HostedEntry(ReplicaId replica, String version, ActorRef<ReplicaCommand> ref, RequestGauge gauge) {
@@ -81,8 +82,24 @@ public final class HostedEntry {
         return move(phase == ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
     }
 
+    /** Returns whether the deadline of its drain begins. */
     boolean drain() {
+        boolean begins = takesRequests() || drainsWithoutDeadline();
+        withoutDeadline = false;
+        return move(begins, ReplicaPhase.DRAINING);
+    }
+
+    boolean drainWithoutDeadline() {
+        withoutDeadline |= takesRequests();
         return move(takesRequests(), ReplicaPhase.DRAINING);
+    }
+
+    boolean drainsWithoutDeadline() {
+        return withoutDeadline && phase == ReplicaPhase.DRAINING;
+    }
+
+    int requestsAtRisk() {
+        return living ? gauge.atRisk() : 0;
     }
 
     boolean drained() {

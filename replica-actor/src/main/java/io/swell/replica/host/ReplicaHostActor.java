@@ -6,6 +6,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Terminated;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -31,6 +32,7 @@ import io.swell.shared.protocol.HostCommand.CountRequests;
 import io.swell.shared.protocol.HostCommand.DrainReplica;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.HostCommand.ReportReceived;
+import io.swell.shared.protocol.HostCommand.SealHost;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -59,11 +61,15 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
      */
     public record Leave(Duration limit, ActorRef<Done> replyTo) implements HostCommand.Local {}
 
+    /** Published on the event stream: the host is empty and stays so, and its node is about to be removed. */
+    public record Sealed() {}
+
     /** Time for interrupted code to clean up. */
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(5);
 
     private enum Tick implements HostCommand.Local {
         READ_METRICS,
+        COUNT_REQUESTS,
         CONTROLLER_IS_SILENT,
         REPLACEMENT_TIME_PASSED,
         LIMIT_PASSED
@@ -85,6 +91,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final ControllerLink link = new ControllerLink();
     private final ReplicaInventory inventory = new ReplicaInventory();
     private final Departure departure = new Departure();
+    private final PoolMember member;
     private final HostReports reports;
     private final HostMetricsBook metrics;
     private final UserDispatchers dispatchers;
@@ -114,12 +121,17 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.factories = factories;
         this.listener = listener;
         this.log = new ReplicaLog(process.toString());
-        this.reports = new HostReports(process, settings, inventory, departure, link, timers, context.getSelf());
+        this.member = new PoolMember(settings, inventory);
+        this.reports =
+                new HostReports(process, settings, inventory, departure, member, link, timers, context.getSelf());
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
         context.spawn(LateRequests.create(context.getSelf().path()), "late-requests");
         context.getSystem().receptionist().tell(Receptionist.register(ServiceKeys.REPLICA_HOST, context.getSelf()));
+        if (member.hasPool()) {
+            timers.startTimerWithFixedDelay(Tick.COUNT_REQUESTS, settings.reportInterval());
+        }
         log.hosting(settings.dispatcher());
     }
 
@@ -130,6 +142,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(StartReplica.class, order -> accepts(order.term(), order), this::onStart)
                 .onMessage(DrainReplica.class, order -> accepts(order.term(), order), this::onDrain)
                 .onMessage(StopReplica.class, order -> accepts(order.term(), order), this::onStop)
+                .onMessage(SealHost.class, order -> accepts(order.term(), order), order -> onSeal())
                 .onMessage(CountRequests.class, order -> accepts(order.term(), order), this::onCount)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
@@ -144,6 +157,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
                 .onMessageEquals(Tick.READ_METRICS, this::onReadMetrics)
+                .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
                 .onMessageEquals(Tick.CONTROLLER_IS_SILENT, () -> departure.hasAnswer() ? this : drainByItself())
                 .onMessageEquals(Tick.REPLACEMENT_TIME_PASSED, this::drainByItself)
                 .onMessageEquals(Tick.LIMIT_PASSED, this::onLimitPassed)
@@ -174,8 +188,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onStart(StartReplica order) {
         ReplicaId replica = order.replica();
-        if (departure.hasBegun() || inventory.wasStopped(replica)) {
-            log.startIgnored(replica, departure.hasBegun() ? "the host leaves" : "it was stopped before");
+        boolean leaves = departure.hasBegun() || member.isSealed();
+        if (leaves || inventory.wasStopped(replica)) {
+            log.startIgnored(replica, leaves ? "the host leaves" : "it was stopped before");
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             RequestGauge gauge = new RequestGauge(
@@ -200,8 +215,35 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {
-        inventory.find(order.replica()).ifPresent(this::drain);
+        boolean hasTime = order.withoutDeadline() && !departure.hasBegun();
+        inventory.find(order.replica()).ifPresent(hasTime ? this::drainWithoutDeadline : this::drain);
         return reportChange(order.replica());
+    }
+
+    private void drainWithoutDeadline(HostedEntry entry) {
+        if (entry.drainWithoutDeadline()) {
+            entry.ref().tell(ReplicaActor.Order.DRAIN_WITHOUT_DEADLINE);
+        }
+    }
+
+    private Behavior<HostCommand> onSeal() {
+        if (member.seal()) {
+            getContext()
+                    .getLog()
+                    .info(
+                            "This node is empty and takes no more replicas; its pool removes it. pool={}",
+                            settings.pool());
+            getContext().getSystem().eventStream().tell(new EventStream.Publish<>(new Sealed()));
+        }
+        reports.changed();
+        return this;
+    }
+
+    private Behavior<HostCommand> onCountDue() {
+        if (member.hasNews()) {
+            reports.changed();
+        }
+        return this;
     }
 
     private void drain(HostedEntry entry) {
@@ -301,6 +343,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onNeedsReplacing(ReplicaNews.NeedsReplacing news) {
+        // A request that hangs would keep the node for ever.
+        inventory
+                .find(news.replica())
+                .filter(entry -> entry.drainsWithoutDeadline() && !news.why().isEmpty())
+                .ifPresent(this::drain);
         boolean changed = inventory
                 .find(news.replica())
                 .filter(entry -> entry.needsReplacing(news.why()))
@@ -363,6 +410,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             timers.startSingleTimer(Tick.CONTROLLER_IS_SILENT, Departure.silence(settings));
             timers.startSingleTimer(Tick.REPLACEMENT_TIME_PASSED, patience);
             timers.startSingleTimer(Tick.LIMIT_PASSED, order.limit());
+            inventory.all().stream().filter(HostedEntry::drainsWithoutDeadline).forEach(this::drain);
             reports.changed();
         }
         return answerIfLeft();

@@ -36,6 +36,8 @@ public final class ReplicaActor {
     /** Orders of its host. */
     public enum Order implements ReplicaCommand.Local {
         DRAIN,
+        /** A later {@link #DRAIN} begins the deadline. */
+        DRAIN_WITHOUT_DEADLINE,
         STOP
     }
 
@@ -157,7 +159,8 @@ public final class ReplicaActor {
         return phase(true)
                 .onMessage(Execute.class, execute -> refuse(execute, false))
                 .onMessage(StartEnded.class, this::onStartEnded)
-                .onMessageEquals(Order.DRAIN, () -> drain(true))
+                .onMessageEquals(Order.DRAIN, () -> drainInTime(true))
+                .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(true))
                 .onAnyMessage(this::toWork)
                 .build();
     }
@@ -166,7 +169,8 @@ public final class ReplicaActor {
         return phase(false)
                 .onMessage(Execute.class, this::toWork)
                 .onMessageEquals(TimeIsOver.UNTIL_NEXT_CHECK, this::check)
-                .onMessageEquals(Order.DRAIN, () -> drain(false))
+                .onMessageEquals(Order.DRAIN, () -> drainInTime(false))
+                .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(false))
                 .onAnyMessage(this::toWork)
                 .build();
     }
@@ -175,6 +179,7 @@ public final class ReplicaActor {
         return phase(startPending)
                 .onMessage(Execute.class, execute -> refuse(execute, true))
                 .onMessage(StartEnded.class, ended -> draining(false)) // whether it started or failed
+                .onMessageEquals(Order.DRAIN, this::beginDeadline)
                 .onMessageEquals(TimeIsOver.FOR_DRAINING, () -> {
                     work.drainTimedOut();
                     return reportIfDrained();
@@ -244,10 +249,19 @@ public final class ReplicaActor {
         return Behaviors.same();
     }
 
+    private Behavior<ReplicaCommand> drainInTime(boolean startPending) {
+        beginDeadline();
+        return drain(startPending);
+    }
+
+    private Behavior<ReplicaCommand> beginDeadline() {
+        timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
+        return Behaviors.same();
+    }
+
     private Behavior<ReplicaCommand> drain(boolean startPending) {
         log.draining();
         timers.cancel(TimeIsOver.UNTIL_NEXT_CHECK);
-        timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
         work.drain();
         reportIfDrained();
         return draining(startPending);

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param deployments in order of name
  * @param processes in order of address
  * @param messages messages that the controller received in its term
+ * @param nodes empty without node pools, from a controller of version 0.2, and in the first seconds of a term
  */
 public record ClusterStatus(
         Term term,
@@ -20,7 +21,19 @@ public record ClusterStatus(
         long lagMillis,
         List<DeploymentStatus> deployments,
         List<ProcessStatus> processes,
-        MessageCounts messages) {
+        MessageCounts messages,
+        Optional<NodesStatus> nodes) {
+
+    /** Without node pools. */
+    public ClusterStatus(
+            Term term,
+            long grantedIntervalMillis,
+            long lagMillis,
+            List<DeploymentStatus> deployments,
+            List<ProcessStatus> processes,
+            MessageCounts messages) {
+        this(term, grantedIntervalMillis, lagMillis, deployments, processes, messages, Optional.empty());
+    }
 
     /**
      * One deployment: its load, its target and its replicas.

@@ -12,6 +12,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public sealed interface ControllerCommand {
      * @param leaving whether the host leaves, so that its replicas must be replaced
      * @param replicas present states of replicas that are new or changed since the base
      * @param removed replicas that ended since the base
+     * @param node empty from a host of version 0.2
      */
     record HostReport(
             ProcessId process,
@@ -59,7 +61,8 @@ public sealed interface ControllerCommand {
             boolean leaving,
             List<HostedReplica> replicas,
             List<ReplicaId> removed,
-            ActorRef<HostCommand> host)
+            ActorRef<HostCommand> host,
+            Optional<HostNode> node)
             implements ControllerCommand, WireMessage {
 
         /** Base of a report that needs none; also the sequence of a controller that has no report. */
@@ -79,10 +82,35 @@ public sealed interface ControllerCommand {
             }
         }
 
+        /** As from a host of version 0.2. */
+        public HostReport(
+                ProcessId process,
+                long base,
+                long sequence,
+                int part,
+                int parts,
+                Map<String, Double> resources,
+                boolean leaving,
+                List<HostedReplica> replicas,
+                List<ReplicaId> removed,
+                ActorRef<HostCommand> host) {
+            this(process, base, sequence, part, parts, resources, leaving, replicas, removed, host, Optional.empty());
+        }
+
         /** The same message with other replicas. */
         public HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
             return new HostReport(
-                    process, base, sequence, newPart, newParts, resources, leaving, newReplicas, newRemoved, host);
+                    process,
+                    base,
+                    sequence,
+                    newPart,
+                    newParts,
+                    resources,
+                    leaving,
+                    newReplicas,
+                    newRemoved,
+                    host,
+                    node);
         }
     }
 

@@ -18,8 +18,24 @@ public sealed interface HostCommand {
 
     record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec) implements HostCommand, WireMessage {}
 
-    /** Finish running requests, and accept no new ones. */
-    record DrainReplica(Term term, ReplicaId replica) implements HostCommand, WireMessage {}
+    /**
+     * Finish running requests, and accept no new ones.
+     *
+     * @param withoutDeadline whether {@code graceful-shutdown-timeout} begins only if the node has to end
+     */
+    record DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline) implements HostCommand, WireMessage {
+
+        /** Within {@code graceful-shutdown-timeout}. */
+        public DrainReplica(Term term, ReplicaId replica) {
+            this(term, replica, false);
+        }
+    }
+
+    /**
+     * If the host has no replica, it refuses all starts from now on, for any controller, so that its node can be removed. Only for
+     * a host that has named its pool.
+     */
+    record SealHost(Term term) implements HostCommand, WireMessage {}
 
     /** End it now, with its running requests; also removes a replica that failed or has drained. */
     record StopReplica(Term term, ReplicaId replica) implements HostCommand, WireMessage {}

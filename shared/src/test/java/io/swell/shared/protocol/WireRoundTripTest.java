@@ -85,6 +85,8 @@ class WireRoundTripTest {
             Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
             Map.entry(ControllerCommand.OfferBacklog.class, List.of("replicas")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
+            Map.entry(ControllerCommand.HostReport.class, List.of("node")),
+            Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline")),
             Map.entry(ChangeAnswer.class, List.of("storage")),
             Map.entry(SeedCommand.AskCluster.class, List.of("founded")),
             Map.entry(SeedCommand.TellCluster.class, List.of("founded")));
@@ -154,7 +156,7 @@ class WireRoundTripTest {
                         prefix + "ControllerCommand$TermRefused[highest]",
                         prefix
                                 + "ControllerCommand$HostReport[process, base, sequence, part, parts, resources,"
-                                + " leaving, replicas, removed, host]",
+                                + " leaving, replicas, removed, host, node]",
                         prefix + "ControllerCommand$HostMetrics[process, sequence, part, parts, metrics]",
                         prefix + "ControllerCommand$GetStatus[replyTo, from, decisions]",
                         prefix + "ControllerCommand$GetDeployment[deployment, replyTo]",
@@ -189,7 +191,8 @@ class WireRoundTripTest {
                         prefix + "HandleCommand$RequestUnknown[requestId]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
                         prefix + "HostCommand$StartReplica[term, replica, spec]",
-                        prefix + "HostCommand$DrainReplica[term, replica]",
+                        prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline]",
+                        prefix + "HostCommand$SealHost[term]",
                         prefix + "HostCommand$StopReplica[term, replica]",
                         prefix + "HostCommand$CountRequests[term, deployment]",
                         prefix + "HostCommand$ReportReceived[term, sequence]",

@@ -24,10 +24,14 @@ import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
+import io.swell.shared.protocol.NodesStatus.NodeStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.ReplayHistory;
+import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
@@ -107,7 +111,8 @@ final class WireSamples {
                         true,
                         List.of(hosted(0), hosted(1_000)),
                         List.of(REPLICA),
-                        host),
+                        host,
+                        Optional.of(new HostNode("general", "pod-1", true, true, 3))),
                 new ControllerCommand.HostMetrics(
                         PROCESS,
                         Long.MAX_VALUE,
@@ -162,7 +167,8 @@ final class WireSamples {
                 new HandleCommand.RequestUnknown(-1),
                 new HostCommand.IntroduceController(TERM, controller),
                 new HostCommand.StartReplica(TERM, REPLICA, spec()),
-                new HostCommand.DrainReplica(TERM, REPLICA),
+                new HostCommand.DrainReplica(TERM, REPLICA, true),
+                new HostCommand.SealHost(TERM),
                 new HostCommand.StopReplica(TERM, REPLICA),
                 new HostCommand.CountRequests(TERM, ECHO),
                 new HostCommand.ReportReceived(TERM, 9),
@@ -324,6 +330,15 @@ final class WireSamples {
                 3,
                 List.of(deployment),
                 List.of(new ProcessStatus("10.0.0.1:25520", "reporting", -1, 4)),
-                new MessageCounts(1, 2, 3, 4, 5, 6));
+                new MessageCounts(1, 2, 3, 4, 5, 6),
+                Optional.of(nodes()));
+    }
+
+    private static NodesStatus nodes() {
+        List<NodeStatus> nodes = List.of(new NodeStatus("pod-1", "10.0.0.2:25520", "open", 2, 0.5, "min-nodes is 1"));
+        Usage usage = Usage.of(60, 2, 0.17, Map.of("echo", 30.0), 1, 2, 3, 4);
+        PoolStatus pool =
+                new PoolStatus("general", "kubernetes", 1, 10, 1, 2, 0.5, 60_000, "", List.of("quota"), nodes, usage);
+        return new NodesStatus(List.of(pool), nodes, List.of("no pool has nodes with gpu 1"));
     }
 }

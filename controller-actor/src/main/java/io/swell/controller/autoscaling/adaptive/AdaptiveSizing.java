@@ -90,6 +90,15 @@ public final class AdaptiveSizing {
         return new Candidate(peak, errors, demand, forecast, sizing, warmReplicas);
     }
 
+    /**
+     * Sets how long a node takes to start, which any further replica may have to wait for.
+     *
+     * @param isWaiting whether replicas wait for one now; their start is then not measured
+     */
+    public void nodeStart(double nodeSeconds, boolean isWaiting) {
+        coldStart.nodeStart(nodeSeconds, isWaiting);
+    }
+
     /** Returns the number of replicas there should be. */
     public int observe(Interval interval) {
         now += interval.seconds();
@@ -175,7 +184,7 @@ public final class AdaptiveSizing {
     private void write(ByteBuffer out) {
         out.putFloat((float) now).put((byte) Arrays.asList(candidates).indexOf(followed));
         out.putFloat((float) seconds).putFloat((float) arrivals).putFloat((float) late);
-        out.putFloat((float) coldStart.seconds());
+        out.putFloat((float) coldStart.replicaSeconds());
         demand.save(out);
         forecast.save(out);
         soon.save(out);

@@ -2,7 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 /**
  * Measures how long a replica takes from its order until it serves. Only the first of a group is measured: the later ones
- * cannot be told apart.
+ * cannot be told apart. Where a pool adds nodes, the start of a node is added to it.
  */
 final class ColdStart {
 
@@ -19,6 +19,7 @@ final class ColdStart {
     private static final double NOT_MEASURING = -1;
 
     private double seconds = ASSUMED_SECONDS;
+    private double nodeSeconds;
     private double orderedAt = NOT_MEASURING;
     private int replicasThen;
     private boolean wasStarting = true;
@@ -38,7 +39,19 @@ final class ColdStart {
         wasStarting = interval.isStarting();
     }
 
+    void nodeStart(double measuredSeconds, boolean isWaiting) {
+        nodeSeconds = measuredSeconds;
+        if (isWaiting) {
+            orderedAt = NOT_MEASURING;
+            wasStarting = true;
+        }
+    }
+
     double seconds() {
+        return Math.min(LONGEST_SECONDS, seconds + nodeSeconds);
+    }
+
+    double replicaSeconds() {
         return seconds;
     }
 

@@ -2,17 +2,27 @@ package io.swell.node.management.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swell.shared.protocol.NodesStatus;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All deployments.
  *
  * @param deployments in order of name
  * @param differingNodes addresses of nodes that declare other deployments than the node of the controller; absent for none
+ * @param nodes absent without node pools
  */
 public record DeploymentsView(
-        List<DeploymentView> deployments, @JsonInclude(Include.NON_EMPTY) List<String> differingNodes) {
+        List<DeploymentView> deployments,
+        @JsonInclude(Include.NON_EMPTY) List<String> differingNodes,
+        @JsonInclude(Include.NON_NULL) @Nullable NodesStatus nodes) {
+
+    /** Without node pools. */
+    public DeploymentsView(List<DeploymentView> deployments, List<String> differingNodes) {
+        this(deployments, differingNodes, null);
+    }
 
     public DeploymentsView {
         Objects.requireNonNull(deployments); // absent if other software answers at that port

@@ -1,0 +1,138 @@
+package io.swell.controller;
+
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import io.swell.controller.nodes.NodeCommand;
+import io.swell.controller.nodes.NodeScaler;
+import io.swell.controller.nodes.PoolMemory;
+import io.swell.controller.nodes.ProviderAnswer;
+import io.swell.controller.pools.ProviderActor;
+import io.swell.controller.pools.ProviderActors;
+import io.swell.controller.saved.SavedTexts;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
+import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.Term;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+
+/** Sends the node planner's commands to hosts and providers, logs them, and saves what it has measured. */
+final class NodeOrders {
+
+    /** @param term of the controller that asked; it may have taken another since */
+    record Answered(Term term, ProviderAnswer answer) implements ControllerCommand.Local {}
+
+    /** A crash loses the node-seconds of at most this time. */
+    private static final long SAVE_MICROS = 30_000_000;
+
+    private static final long WARN_MICROS = 300_000_000;
+
+    private final ActorSystem<?> system;
+    private final ActorRef<ControllerCommand> controller;
+    private final Logger log;
+    private final ControllerState state;
+    private final NodeScaler scaler;
+    private final SavedTexts saved;
+    private final Map<String, ActorRef<ProviderActor.Command>> providers = new HashMap<>();
+    private final Map<String, Long> warnedMicros = new HashMap<>();
+    private long savedMicros;
+
+    NodeOrders(
+            ActorContext<ControllerCommand> context,
+            ControllerState state,
+            List<NodePoolConfig> pools,
+            SavedTexts saved,
+            long nowMicros) {
+        this.system = context.getSystem();
+        this.controller = context.getSelf();
+        this.log = context.getLog();
+        this.state = state;
+        this.scaler = state.nodes();
+        this.saved = saved;
+        this.savedMicros = nowMicros;
+        pools.forEach(
+                pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
+        saved.nodePools().map(PoolMemory::read).ifPresent(scaler.planner()::restore);
+    }
+
+    void take(Answered answered, long nowMicros) {
+        if (answered.term().equals(state.term())) {
+            scaler.answered(answered.answer(), nowMicros);
+        }
+    }
+
+    void take(OfferBacklog offer, long nowMicros) {
+        String address = offer.replyTo().path().address().toString();
+        scaler.offered(offer.deployment(), ProcessId.of(address, 0).address(), nowMicros);
+    }
+
+    /** Takes its part of a turn. */
+    void settle(long nowMicros) {
+        if (scaler.planner().hasPools() && isLastAndEnds()) {
+            scaler.planner().clusterEnds();
+        }
+        List<NodeCommand> commands = scaler.plan(nowMicros);
+        commands.forEach(this::send);
+        if (!commands.isEmpty()) {
+            scaler.planner().troubles().forEach((pool, troubles) -> warn(pool, troubles, nowMicros));
+        }
+        if (nowMicros - savedMicros >= SAVE_MICROS) {
+            savedMicros = nowMicros;
+            save();
+        }
+    }
+
+    /** Saves start times and node-seconds for the next controller. */
+    void save() {
+        if (scaler.planner().hasPools()) {
+            saved.saveNodePools(PoolMemory.write(scaler.planner().memory()));
+        }
+    }
+
+    private boolean isLastAndEnds() {
+        return CoordinatedShutdown.get(system).getShutdownReason().isPresent()
+                && ControllerHosts.inOrder(system).stream()
+                        .allMatch(member -> member.equals(Cluster.get(system).selfMember())
+                                || !member.status().equals(MemberStatus.up()));
+    }
+
+    private void send(NodeCommand command) {
+        if (command instanceof NodeCommand.Call call) {
+            call.growTo().ifPresent(count -> log.info("Ordering nodes. pool={} size={}", call.pool(), count));
+            Term term = state.term();
+            Objects.requireNonNull(providers.get(call.pool()))
+                    .tell(new ProviderActor.Request(call, answer -> controller.tell(new Answered(term, answer))));
+        } else if (command instanceof NodeCommand.Seal seal) {
+            ActorRef<HostCommand> host = state.hosts().host(seal.host());
+            if (host != null) {
+                host.tell(new HostCommand.SealHost(state.term()));
+            }
+        } else if (command instanceof NodeCommand.Close close) {
+            log.info(
+                    "Closed a node; it is removed once it is empty. node={} moving={}",
+                    close.host().address(),
+                    close.destinations().keySet());
+        } else if (command instanceof NodeCommand.Open open) {
+            log.info(
+                    "Opened a closed node again, since its room is needed. node={}",
+                    open.host().address());
+        }
+    }
+
+    private void warn(String pool, List<String> troubles, long nowMicros) {
+        Long last = warnedMicros.get(pool);
+        if (!troubles.isEmpty() && (last == null || nowMicros - last >= WARN_MICROS)) {
+            warnedMicros.put(pool, nowMicros);
+            log.warn("A node pool cannot follow the load. pool={} why={}", pool, String.join("; ", troubles));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.decision.ReplicaNeed;
+import io.swell.shared.config.BacklogConfig;
+import io.swell.shared.config.DeploymentConfig;
+import java.util.Arrays;
+
+/**
+ * How many replicas a deployment with a backlog will still need when a new node comes. A policy counts waiting requests like
+ * running ones, and for a look-back period after they are gone; nodes bought for those would come to nothing.
+ *
+ * <pre>
+ * steady = arrival rate × service time                   requests in service once the backlog is gone
+ * left   = waiting + (arrival rate − present rate) × D   the backlog when the node comes, D seconds from now
+ * </pre>
+ *
+ * Nodes are bought for the steady load, and for enough slots to do what is left within another D.
+ */
+final class BacklogOutlook {
+
+    static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    /**
+     * The load of the deployment at an instant.
+     *
+     * @param arrivals so far
+     * @param completions so far
+     */
+    record Sample(long micros, int waiting, int running, long arrivals, long completions) {}
+
+    /** Samples are about a second apart. */
+    private static final int REMEMBERED = 61;
+
+    private static final int FEWEST_FOR_RATE = 5;
+
+    /** So many samples of a new backlog are awaited for a first service time. */
+    private static final int PATIENCE = 2;
+
+    /** A queue that changes by less than a tenth in so many samples is no backlog but load: callers that wait for their answers. */
+    private static final int STANDING = 15;
+
+    /** The service time is the mean of about so many requests. */
+    private static final double SERVED = 200;
+
+    private final Sample[] samples = new Sample[REMEMBERED];
+    private int count;
+    private int waitingFor;
+    private long waitedMicros = Long.MIN_VALUE;
+    private double busySeconds;
+    private double completions;
+
+    void observe(Sample next) {
+        if (count > 0) {
+            Sample last = ago(0);
+            double ended = (double) (next.completions() - last.completions());
+            double kept = Math.exp(-ended / SERVED);
+            busySeconds = busySeconds * kept + (last.running() + next.running()) / 2.0 * seconds(last, next);
+            completions = completions * kept + ended;
+        }
+        samples[count % REMEMBERED] = next;
+        count = count == 2 * REMEMBERED - 1 ? REMEMBERED : count + 1;
+        waitingFor = next.waiting() > 0 ? Math.min(REMEMBERED, waitingFor + 1) : 0;
+        waitedMicros = next.waiting() > 0 ? next.micros() : waitedMicros;
+    }
+
+    private Sample ago(int steps) {
+        return samples[(count - 1 - steps) % REMEMBERED];
+    }
+
+    private static double seconds(Sample from, Sample to) {
+        return (double) (to.micros() - from.micros()) / Times.SECOND;
+    }
+
+    /**
+     * The most replicas to buy nodes for; {@link #NO_LIMIT} if no backlog has raised the policy's answer, or nothing can be foreseen.
+     *
+     * @param replicas that run
+     */
+    int mostReplicas(DeploymentConfig config, int replicas, long startMicros) {
+        boolean isWorker = config.autoscaling().policy().equals(BacklogConfig.POLICY);
+        if (waitedMicros == Long.MIN_VALUE
+                || ago(0).micros() - waitedMicros
+                        > Times.micros(config.autoscaling().lookBackPeriod())
+                || replicas == 0
+                || isStanding()
+                || !(isWorker || ReplicaNeed.isProportional(config.autoscaling()))) {
+            return NO_LIMIT;
+        }
+        if (completions < 1 || busySeconds == 0 || count <= FEWEST_FOR_RATE) {
+            return waitingFor > 0 && waitingFor <= PATIENCE ? replicas : NO_LIMIT;
+        }
+        Sample now = ago(0);
+        double service = busySeconds / completions;
+        double start = Math.max(1, (double) startMicros / Times.SECOND);
+        double rate = arrivalRate(service);
+        double steady = rate * service;
+        double perReplica =
+                isWorker ? config.maxOngoingRequests() : config.autoscaling().targetOngoingRequests();
+        if (now.waiting() == 0) {
+            return WholeReplicas.up(Math.max(steady, now.running()) / perReplica);
+        }
+        double left = now.waiting() + (rate - now.running() / service) * start;
+        if (left <= 0) {
+            return WholeReplicas.up(steady / perReplica);
+        }
+        double slots = Math.max(steady, now.running()) + left * Math.min(1, service / start);
+        // The policy of a worker has weighed its backlog by drain-within.
+        return isWorker
+                ? NO_LIMIT
+                : WholeReplicas.up(Math.max(steady / perReplica, slots / config.maxOngoingRequests()));
+    }
+
+    private boolean isStanding() {
+        return waitingFor > STANDING
+                && Math.abs(ago(0).waiting() - ago(STANDING).waiting()) <= 0.1 * ago(0).waiting();
+    }
+
+    /** Per second, over four service times. The two busiest samples count like the third: a single burst is no rate. */
+    private double arrivalRate(double serviceSeconds) {
+        int steps = (int) Math.min(Math.min(count, REMEMBERED) - 1, Math.max(FEWEST_FOR_RATE, 4 * serviceSeconds));
+        long[] arrivals = new long[steps];
+        for (int i = 0; i < steps; i++) {
+            arrivals[i] = ago(i).arrivals() - ago(i + 1).arrivals();
+        }
+        Arrays.sort(arrivals);
+        long usual = arrivals[steps - 3];
+        return Arrays.stream(arrivals).map(each -> Math.min(each, usual)).sum() / seconds(ago(steps), ago(0));
+    }
+}

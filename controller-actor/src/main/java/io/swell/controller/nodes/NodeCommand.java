@@ -1,0 +1,34 @@
+package io.swell.controller.nodes;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** What the planner wants done. A node goes in three steps: {@link Close}, {@link Seal}, and its removal in a {@link Call}. */
+public sealed interface NodeCommand {
+
+    /**
+     * For the fleet: replace the host's replicas elsewhere.
+     *
+     * @param destinations by deployment, a host with room for each replacement
+     */
+    record Close(ProcessId host, Map<DeploymentId, List<ProcessId>> destinations) implements NodeCommand {}
+
+    /** For the fleet: the room of a closed host is needed after all. */
+    record Open(ProcessId host) implements NodeCommand {}
+
+    /** For the host, which confirms that it is empty. Repeated until it has. */
+    record Seal(ProcessId host) implements NodeCommand {}
+
+    /**
+     * For the provider of a pool: these calls in this order, and then a listing. Each must get one {@link ProviderAnswer}; the pool
+     * makes no other call until then.
+     *
+     * @param protect by id, whether the node is busy
+     */
+    record Call(
+            String pool, OptionalInt growTo, OptionalInt cancelTo, List<String> remove, Map<String, Boolean> protect)
+            implements NodeCommand {}
+}

@@ -1,0 +1,188 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.FleetSnapshot;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.load.Reporters;
+import io.swell.shared.config.BacklogConfig;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.id.DeploymentId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Connects the {@link NodePlanner} with the decisions and the fleet, for the controller and for simulations. In each turn, {@link
+ * #plan} belongs after the decisions and before {@link ReplicaFleet#plan}.
+ */
+public final class NodeScaler {
+
+    private static final long INTERVAL_MICROS = Times.SECOND;
+
+    /** A new controller waits so long for load reports and for offers to read backlogs, before it buys for their lack. */
+    private static final long PATIENCE_MICROS = 5 * Times.SECOND;
+
+    /** Offers are repeated every few seconds. */
+    private static final long OFFER_MICROS = 15 * Times.SECOND;
+
+    private final NodePlanner planner;
+    private final Autoscaler autoscaler;
+    private final ReplicaFleet fleet;
+    private final DeployedSpecs specs;
+    private final long beganMicros;
+    private final Map<DeploymentId, BacklogOutlook> outlooks = new HashMap<>();
+    /** By worker and address, when a process last offered to read its backlog. */
+    private final Map<DeploymentId, Map<String, Long>> offers = new HashMap<>();
+
+    private long dueMicros;
+    private long sampleMicros;
+    private long hostNews;
+    private long longestLookBackMicros;
+
+    /** To be created before a host reports to the fleet. */
+    public NodeScaler(
+            List<NodePoolConfig> pools,
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            DeployedSpecs specs,
+            long nowMicros) {
+        this.planner = new NodePlanner(pools);
+        this.autoscaler = autoscaler;
+        this.fleet = fleet;
+        this.specs = specs;
+        this.beganMicros = nowMicros;
+        this.dueMicros = nowMicros;
+        this.sampleMicros = nowMicros;
+        if (planner.hasPools()) {
+            fleet.setSupply(planner);
+        }
+    }
+
+    public NodePlanner planner() {
+        return planner;
+    }
+
+    /** A process can read the backlog of a worker or scale target. */
+    public void offered(DeploymentId deployment, String address, long nowMicros) {
+        if (planner.hasPools()) {
+            offers.computeIfAbsent(deployment, first -> new HashMap<>()).put(address, nowMicros);
+        }
+    }
+
+    public void answered(ProviderAnswer answer, long nowMicros) {
+        planner.answered(answer, nowMicros);
+        dueMicros = nowMicros;
+    }
+
+    /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
+    public long dueMicros() {
+        return planner.hasPools() && fleet.isComplete() ? dueMicros : Long.MAX_VALUE;
+    }
+
+    /**
+     * Plans once a second, and at once after an answer or a change of hosts. It closes and opens hosts in the fleet itself; the
+     * caller carries out {@link NodeCommand.Seal} and {@link NodeCommand.Call}.
+     */
+    public List<NodeCommand> plan(long nowMicros) {
+        fleet.forgoUnneeded(id -> autoscaler.of(id).need().replicas());
+        if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
+            return List.of();
+        }
+        hostNews = fleet.hostNews();
+        if (nowMicros >= sampleMicros) {
+            sampleMicros = nowMicros + INTERVAL_MICROS;
+            sample(nowMicros);
+        }
+        dueMicros = sampleMicros;
+        Reporters reporters = autoscaler.load().reporters();
+        boolean isNew = nowMicros - beganMicros < PATIENCE_MICROS;
+        if (isNew && reporters.fresh() < reporters.known()) {
+            return List.of();
+        }
+        FleetSnapshot snapshot = fleet.snapshot(this::toBuyFor);
+        List<NodeCommand> commands = planner.plan(
+                snapshot,
+                isNew ? List.of() : unread(snapshot, nowMicros),
+                !isNew && nowMicros - beganMicros >= longestLookBackMicros,
+                nowMicros);
+        for (NodeCommand command : commands) {
+            if (command instanceof NodeCommand.Close close) {
+                fleet.close(close.host(), close.destinations());
+            } else if (command instanceof NodeCommand.Open open) {
+                fleet.open(open.host());
+            }
+        }
+        fleet.supplyChanged();
+        return commands;
+    }
+
+    private void sample(long nowMicros) {
+        outlooks.keySet().retainAll(specs.ids());
+        longestLookBackMicros = 0;
+        for (DeploymentConfig config : specs.all()) {
+            DeploymentId id = config.id();
+            DeploymentLoad load = autoscaler.load().load(id);
+            if (load.arrivals() > 0 || load.ongoing() > 0) {
+                outlooks.computeIfAbsent(id, first -> new BacklogOutlook())
+                        .observe(new BacklogOutlook.Sample(
+                                nowMicros,
+                                load.queued(),
+                                load.ongoing() - load.queued(),
+                                load.arrivals(),
+                                load.counters().completions()));
+            }
+            autoscaler
+                    .of(id)
+                    .nodeStart((double) planner.startMicros(config.resources()) / Times.SECOND, fleet.pending(id) > 0);
+            longestLookBackMicros = Math.max(
+                    longestLookBackMicros, Times.micros(config.autoscaling().lookBackPeriod()));
+        }
+    }
+
+    private int toBuyFor(DeploymentId id) {
+        DeploymentConfig config = specs.config(id);
+        if (config == null || !config.hosted()) {
+            return 0;
+        }
+        ReplicaNeed need = autoscaler.of(id).need();
+        BacklogOutlook outlook = outlooks.get(id);
+        int running = fleet.running(id);
+        if (outlook == null || need.replicas() <= running) {
+            return need.replicas();
+        }
+        int most = outlook.mostReplicas(config, running, planner.startMicros(config.resources()));
+        return Math.min(need.replicas(), Math.max(Math.max(need.least(), running), most));
+    }
+
+    /** Workers and scale targets whose backlog nobody would read if the pools had no node. */
+    private List<DeploymentId> unread(FleetSnapshot snapshot, long nowMicros) {
+        Set<String> removable = snapshot.hosts().stream()
+                .filter(host ->
+                        host.kind() == Kind.PLAIN && planner.isPool(host.node().pool()))
+                .map(host -> host.process().address())
+                .collect(Collectors.toSet());
+        offers.keySet().retainAll(specs.ids());
+        List<DeploymentId> unread = new ArrayList<>();
+        for (DeploymentConfig config : specs.all()) {
+            Map<String, Long> readers = offers.get(config.id());
+            if (readers != null) {
+                // A node of a pool must not pass for another process once it has left.
+                readers.entrySet()
+                        .removeIf(offer ->
+                                removable.contains(offer.getKey()) || nowMicros - offer.getValue() > OFFER_MICROS);
+            }
+            if (readers == null ? config.autoscaling().policy().equals(BacklogConfig.POLICY) : readers.isEmpty()) {
+                unread.add(config.id());
+            }
+        }
+        return unread;
+    }
+}

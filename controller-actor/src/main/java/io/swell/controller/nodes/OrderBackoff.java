@@ -1,0 +1,61 @@
+package io.swell.controller.nodes;
+
+/** After a node has failed to come, a pool orders one at a time, with growing pauses. */
+final class OrderBackoff {
+
+    /** With these, a cause that lasts gets ten attempts in its first hour. */
+    private static final long FIRST_PAUSE_MICROS = 10 * Times.SECOND;
+
+    private static final long LONGEST_PAUSE_MICROS = 15 * Times.MINUTE;
+
+    private int failures;
+    private String cause = "";
+    private long untilMicros = Long.MIN_VALUE;
+
+    /** Failures during a pause belong to the attempt before it. */
+    void failed(String why, long now) {
+        if (!isPaused(now)) {
+            failures++;
+            cause = why;
+            untilMicros = now + Times.pause(failures, FIRST_PAUSE_MICROS, LONGEST_PAUSE_MICROS);
+        }
+    }
+
+    /** A failure that another attempt will hardly mend. */
+    void halt(String why, long now) {
+        failures++;
+        cause = why;
+        untilMicros = now + LONGEST_PAUSE_MICROS;
+    }
+
+    /** A node has joined. Its failures still count, until it has {@link #proved} itself. */
+    void joined() {
+        cause = "";
+        untilMicros = Long.MIN_VALUE;
+    }
+
+    /** A node has stayed. */
+    void proved() {
+        failures = cause.isEmpty() ? 0 : failures;
+    }
+
+    boolean isPaused(long now) {
+        return now < untilMicros;
+    }
+
+    /** Whether the last attempt failed, and not so long ago that the cause may well be gone. */
+    boolean isCautious(long now) {
+        return !cause.isEmpty() && now < untilMicros + Times.HOUR;
+    }
+
+    /** Empty unless it is cautious. */
+    String trouble(long now) {
+        if (!isCautious(now)) {
+            return "";
+        }
+        return cause
+                + (isPaused(now)
+                        ? "; next attempt in " + Times.words(untilMicros - now)
+                        : "; ordering one node at a time");
+    }
+}

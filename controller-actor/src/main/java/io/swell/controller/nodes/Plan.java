@@ -1,0 +1,224 @@
+package io.swell.controller.nodes;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.FleetSnapshot.Held;
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.Packing;
+import io.swell.controller.nodes.Consolidation.Surplus;
+import io.swell.controller.nodes.Layout.Growth;
+import io.swell.controller.nodes.Roster.Entry;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.NodesStatus.NodeStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The latest plan, for operators. It is put into words only when someone asks.
+ *
+ * @param waiting by pool, the surplus nodes that are not closed yet
+ * @param hold why no node is removed now; empty if nodes are
+ */
+record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>> waiting, String hold, long atMicros) {
+
+    /** Keep a status within one message. */
+    private static final int MOST_NODES = 300;
+
+    private static final int MOST_NAMED = 5;
+
+    /** A node is late after its usual start, half of it again, and this. */
+    private static final long LATE_MICROS = 5 * Times.SECOND;
+
+    NodesStatus status(Collection<Pool> pools) {
+        int most = MOST_NODES / (pools.size() + 1);
+        return new NodesStatus(
+                pools.stream().map(pool -> status(pool, most)).toList(),
+                layout.all.stream()
+                        .filter(room -> room.pool == null)
+                        .limit(most)
+                        .map(this::outside)
+                        .toList(),
+                layout.misfits().stream()
+                        .limit(MOST_NAMED)
+                        .map(demand -> misfit(demand, pools))
+                        .toList());
+    }
+
+    /** Nodes that the pool's replicas and its spare room need. */
+    int wanted(Pool pool) {
+        Growth growth = layout.growth(pool);
+        long staying = pool.hosts().stream()
+                        .filter(host -> !host.reachable() && host.serves())
+                        .count()
+                + layout.open.stream().filter(room -> room.pool == pool).count()
+                + pool.roster.entries().stream()
+                        .filter(entry -> entry.stage() == Roster.Stage.ANONYMOUS)
+                        .count()
+                - consolidation.surplus(pool).size();
+        return (int) staying
+                + growth.coming.size()
+                - growth.unneededComing()
+                + growth.added.size()
+                + growth.denied.size();
+    }
+
+    private PoolStatus status(Pool pool, int mostNodes) {
+        NodePoolConfig config = pool.config();
+        Stream<NodeStatus> members =
+                layout.all.stream().filter(room -> room.pool == pool).map(room -> member(room, pool));
+        Stream<NodeStatus> absent = pool.roster.entries().stream()
+                .filter(entry -> entry.host() == null)
+                .map(this::absent);
+        return new PoolStatus(
+                config.name(),
+                config.provider(),
+                config.minNodes(),
+                config.maxNodes(),
+                pool.ledger.nodes(),
+                wanted(pool),
+                pool.spare(),
+                pool.startTimes.usualMicros() / 1_000,
+                pool.managedBy(),
+                troubles(pool),
+                Stream.concat(members, absent)
+                        .sorted(Comparator.comparing(NodeStatus::id))
+                        .limit(mostNodes)
+                        .toList(),
+                pool.ledger.usage(config.pricePerHour()));
+    }
+
+    List<String> troubles(Pool pool) {
+        List<String> troubles = new ArrayList<>(pool.line.troubles());
+        troubles.add(pool.problem());
+        long lateMicros = pool.startTimes.usualMicros() * 3 / 2 + LATE_MICROS;
+        pool.roster.entries().stream()
+                .filter(Entry::isComing)
+                .filter(entry -> !entry.problem().isEmpty() || atMicros - entry.sinceMicros() >= lateMicros)
+                .limit(MOST_NAMED)
+                .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
+        troubles.add(pool.backoff.trouble(atMicros));
+        if (pool.managedBy().isEmpty()
+                && !layout.growth(pool).denied.isEmpty()
+                && wanted(pool) > pool.config().maxNodes()) {
+            troubles.add("needs " + wanted(pool) + " nodes, but max-nodes is "
+                    + pool.config().maxNodes());
+        }
+        troubles.removeIf(String::isEmpty);
+        return troubles;
+    }
+
+    private String notJoined(Entry entry) {
+        String time = Times.words(atMicros - entry.sinceMicros());
+        if (!entry.problem().isEmpty()) {
+            return "does not start: " + entry.problem();
+        }
+        if (entry.stage() == Roster.Stage.LOST) {
+            return "was lost " + time + " ago";
+        }
+        return entry.runs()
+                ? "runs, but has not joined the cluster " + time + " after its order"
+                : "was ordered " + time + " ago";
+    }
+
+    private NodeStatus absent(Entry entry) {
+        if (entry.stage() == Roster.Stage.ANONYMOUS && !entry.isEnding()) {
+            return new NodeStatus(
+                    entry.id(), "", "open", 0, 0, "it may be a member that names no pool, such as one of version 0.2");
+        }
+        return entry.isComing()
+                ? new NodeStatus(entry.id(), "", "starting", 0, 0, notJoined(entry))
+                : new NodeStatus(entry.id(), "", "ending", 0, 0, "waits for the provider to end it");
+    }
+
+    private NodeStatus outside(Room room) {
+        HostState host = requireNonNull(room.host);
+        String pool = host.node().pool();
+        String why = pool.isEmpty() ? "it is in no pool" : "its pool " + pool + " is not configured";
+        return describe(room, host.kind() == Kind.OLDER ? "it has version 0.2" : why);
+    }
+
+    private NodeStatus member(Room room, Pool pool) {
+        HostState host = requireNonNull(room.host);
+        if (!host.reachable()) {
+            return describe(room, "waits for the cluster to reach or remove it");
+        }
+        return describe(
+                room,
+                switch (host.phase()) {
+                    case OPEN -> whyOpen(host, pool);
+                    case CLOSED ->
+                        host.serves()
+                                ? "its replicas serve until they are replaced"
+                                : "waits for " + host.node().requestsAtRisk() + " requests or jobs to finish";
+                    case SEALED -> "waits for the provider to end it";
+                    case LEAVING -> "it was told to end";
+                });
+    }
+
+    private String whyOpen(HostState host, Pool pool) {
+        String reason = consolidation.whyStays(host.process());
+        if (!reason.isEmpty()) {
+            return reason;
+        }
+        if (!pool.managedBy().isEmpty()) {
+            return "not needed, but " + pool.managedBy() + " sizes the pool";
+        }
+        int position = waiting.getOrDefault(pool, List.of()).stream()
+                .map(Surplus::host)
+                .toList()
+                .indexOf(host);
+        if (position < 0) {
+            return "not needed; it is being closed";
+        }
+        long left = pool.closesMicros(position) - atMicros;
+        if (left > 0) {
+            return "not needed; keep-empty ends in " + Times.words(left);
+        }
+        return "not needed, but " + (hold.isEmpty() ? "another node moves its replicas first" : hold);
+    }
+
+    private NodeStatus describe(Room room, String why) {
+        HostState host = requireNonNull(room.host);
+        String state =
+                switch (host.phase()) {
+                    case OPEN -> "open";
+                    case CLOSED -> "closed";
+                    case SEALED -> "sealed";
+                    case LEAVING -> "ending";
+                };
+        return new NodeStatus(
+                host.node().id(),
+                host.process().address(),
+                host.reachable() ? state : "unreachable",
+                host.replicas().size(),
+                used(host),
+                why);
+    }
+
+    private static double used(HostState host) {
+        double used = 0;
+        for (Map.Entry<String, Double> offered : host.resources().amounts().entrySet()) {
+            double taken = host.replicas().stream()
+                    .map(Held::resources)
+                    .mapToDouble(held -> held.amounts().getOrDefault(offered.getKey(), 0.0))
+                    .sum();
+            used = Math.max(used, taken / offered.getValue());
+        }
+        return Math.min(1, used);
+    }
+
+    private static String misfit(Demand demand, Collection<Pool> pools) {
+        return "no node is ordered for " + demand.deployment() + ": "
+                + (pools.stream().anyMatch(pool -> pool.fits(demand.resources()))
+                        ? "the nodes of the pools lack its handler"
+                        : "no pool has nodes with " + Packing.words(demand.resources()));
+    }
+}

@@ -1,0 +1,189 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.nodes.NodeCommand.Call;
+import io.swell.controller.nodes.ProviderAnswer.Method;
+import io.swell.controller.nodes.Roster.Entry;
+import io.swell.provider.NodeListing;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the provider of a pool is called, and with what. One call is under way at a time, and a count is only changed right
+ * after it was listed, so an order never builds on a number that an earlier call has changed.
+ */
+final class ProviderLine {
+
+    /** A listing that is older is renewed before a count is derived from it. */
+    private static final long FRESH_MICROS = Times.SECOND / 2;
+
+    private static final long REPEAT_MICROS = Times.SECOND;
+    private static final long LONGEST_PAUSE_MICROS = Times.MINUTE;
+
+    /** A node must have been busy, or idle, for so long before the platform is told; short requests come and go. */
+    private static final long STEADY_MICROS = 10 * Times.SECOND;
+
+    /** In one call, which the next order has to wait for. */
+    private static final int MOST_PROTECTED = 10;
+
+    /** A method that fails, and when it may be called again. */
+    private record Failing(String cause, int times, long untilMicros) {}
+
+    private record Busy(boolean isBusy, long sinceMicros) {}
+
+    private final String pool;
+    private final long pollMicros;
+    private final Roster roster;
+    private final OrderBackoff backoff;
+    private final Map<Method, Failing> failing = new EnumMap<>(Method.class);
+    private final Map<String, Busy> busy = new HashMap<>();
+    private final Map<String, Boolean> told = new HashMap<>();
+    private @Nullable Call underWay;
+    private @Nullable NodeListing listing;
+    private long answeredMicros;
+    private long repeatMicros = Long.MIN_VALUE;
+
+    ProviderLine(String pool, long pollMicros, Roster roster, OrderBackoff backoff) {
+        this.pool = pool;
+        this.pollMicros = pollMicros;
+        this.roster = roster;
+        this.backoff = backoff;
+    }
+
+    /** The latest listing; empty before the first, and while listing fails. */
+    Optional<NodeListing> listing() {
+        return Optional.ofNullable(listing);
+    }
+
+    boolean cannotList() {
+        return failing.containsKey(Method.LIST);
+    }
+
+    /**
+     * The call to make now, if any.
+     *
+     * @param more nodes to order
+     * @param mayChange false if the pool is only listed
+     */
+    Optional<Call> next(int more, boolean mayChange, long now) {
+        if (underWay != null || isPaused(Method.LIST, now)) {
+            return Optional.empty();
+        }
+        NodeListing known = listing;
+        Call onlyList = new Call(pool, OptionalInt.empty(), OptionalInt.empty(), List.of(), Map.of());
+        if (known == null) {
+            underWay = onlyList;
+            return Optional.of(onlyList);
+        }
+        boolean mayRepeat = mayChange && now >= repeatMicros;
+        boolean grows = mayChange && more > 0;
+        boolean cancels = mayRepeat && !grows && roster.toCancel() > 0 && !isPaused(Method.CANCEL, now);
+        boolean isFresh = now - answeredMicros <= FRESH_MICROS;
+        Call call = (grows || cancels) && !isFresh
+                ? onlyList
+                : new Call(
+                        pool,
+                        grows ? OptionalInt.of(known.ordered() + more) : OptionalInt.empty(),
+                        cancels ? OptionalInt.of(known.ordered() - roster.toCancel()) : OptionalInt.empty(),
+                        mayRepeat && !isPaused(Method.REMOVE, now) ? toRemove() : List.of(),
+                        mayChange && !isPaused(Method.PROTECT, now) ? toProtect(now) : Map.of());
+        if (call.equals(onlyList) && !grows && !cancels && now - answeredMicros < pollMicros) {
+            return Optional.empty();
+        }
+        if (call.growTo().isPresent()) {
+            roster.ordered(more, now);
+        }
+        underWay = call;
+        return Optional.of(call);
+    }
+
+    private List<String> toRemove() {
+        return roster.entries().stream()
+                .filter(Entry::isToRemove)
+                .map(Entry::id)
+                .toList();
+    }
+
+    private Map<String, Boolean> toProtect(long now) {
+        busy.keySet().removeIf(id -> roster.find(id) == null);
+        told.keySet().retainAll(busy.keySet());
+        Map<String, Boolean> changes = new TreeMap<>();
+        for (Entry entry : roster.entries()) {
+            HostState host = entry.host();
+            if (host != null && !entry.isEnding()) {
+                Busy state = busy.merge(
+                        entry.id(),
+                        new Busy(host.node().requestsAtRisk() > 0, now),
+                        (before, present) -> before.isBusy() == present.isBusy() ? before : present);
+                if (changes.size() < MOST_PROTECTED
+                        && now - state.sinceMicros() >= STEADY_MICROS
+                        && !Boolean.valueOf(state.isBusy()).equals(told.get(entry.id()))) {
+                    changes.put(entry.id(), state.isBusy());
+                }
+            }
+        }
+        return changes;
+    }
+
+    void answered(ProviderAnswer answer, long now) {
+        Call call = underWay;
+        if (call == null) {
+            return;
+        }
+        underWay = null;
+        answeredMicros = now;
+        String refused = answer.failures().get(Method.GROW);
+        if (refused != null) {
+            backoff.failed("ordering nodes failed: " + Roster.shortened(refused), now);
+        }
+        if (!call.remove().isEmpty() || call.cancelTo().isPresent()) {
+            repeatMicros = now + REPEAT_MICROS;
+        }
+        if (!answer.failures().containsKey(Method.PROTECT)) {
+            told.putAll(call.protect());
+        }
+        listing = answer.listing().orElse(null);
+        answer.listing().ifPresent(listed -> roster.listed(listed, now));
+        note(Method.LIST, true, answer, now);
+        note(Method.CANCEL, call.cancelTo().isPresent() || roster.toCancel() == 0, answer, now);
+        note(Method.REMOVE, !call.remove().isEmpty() || toRemove().isEmpty(), answer, now);
+        note(Method.PROTECT, !call.protect().isEmpty() || roster.entries().isEmpty(), answer, now);
+    }
+
+    /** @param isSettled whether the method was called, or need not be any more */
+    private void note(Method method, boolean isSettled, ProviderAnswer answer, long now) {
+        String cause = answer.failures().get(method);
+        if (cause != null) {
+            Failing before = failing.get(method);
+            int times = before == null ? 1 : before.times() + 1;
+            failing.put(
+                    method,
+                    new Failing(
+                            Roster.shortened(cause),
+                            times,
+                            now + Times.pause(times, REPEAT_MICROS, LONGEST_PAUSE_MICROS)));
+        } else if (isSettled) {
+            failing.remove(method);
+        }
+    }
+
+    private boolean isPaused(Method method, long now) {
+        Failing failure = failing.get(method);
+        return failure != null && now < failure.untilMicros();
+    }
+
+    List<String> troubles() {
+        List<String> troubles = new ArrayList<>();
+        failing.forEach((method, failure) -> troubles.add(
+                "the provider fails to " + method.name().toLowerCase(Locale.ROOT) + ": " + failure.cause()));
+        return troubles;
+    }
+}

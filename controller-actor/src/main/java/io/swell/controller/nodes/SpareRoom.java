@@ -1,0 +1,74 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.nodes.Layout.Missing;
+import io.swell.controller.nodes.Room.Shape;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps room free in each pool, as replicas on paper of the size that the pool holds most of: free fragments in which none fits
+ * are no reserve. Replicas that run although they are not needed are a reserve already.
+ */
+final class SpareRoom {
+
+    private static final String PURPOSE = "spare room";
+
+    /** Of one pool, in nodes. */
+    private static final class Tally {
+        double needed;
+        double surplus;
+
+        @Nullable
+        Demand largest;
+
+        double ofLargest = -1;
+    }
+
+    private SpareRoom() {}
+
+    static void place(Layout layout, List<Demand> deployments, Iterable<Pool> pools, long now) {
+        Map<Pool, Tally> tallies = tally(layout, deployments);
+        for (Pool pool : pools) {
+            Tally tally = tallies.getOrDefault(pool, new Tally());
+            double nodes = pool.spareFor(tally.needed, now) - tally.surplus;
+            Demand like = tally.largest;
+            Shape shape = layout.shapes.of(like == null ? pool.config().resources() : like.resources());
+            int replicas = (int) Math.ceil(nodes * layout.fitting(pool, shape) - 1e-6);
+            if (replicas > 0) {
+                layout.place(new Missing(shape, like == null ? "" : like.version(), replicas, PURPOSE), List.of(pool));
+            }
+        }
+    }
+
+    /** The pool that would grow for one more replica; empty for none. */
+    static Optional<Pool> homeOf(Layout layout, Demand demand) {
+        Shape shape = layout.shapes.of(demand.resources());
+        return layout.cheapest(
+                layout.poolsFor(shape, demand.version()), new Missing(shape, demand.version(), 1, PURPOSE));
+    }
+
+    private static Map<Pool, Tally> tally(Layout layout, List<Demand> deployments) {
+        Map<Pool, Tally> tallies = new HashMap<>();
+        Map<Shape, Optional<Pool>> homes = new HashMap<>();
+        for (Demand demand : deployments) {
+            Shape shape = layout.shapes.of(demand.resources());
+            Pool home = homes.computeIfAbsent(shape, first -> homeOf(layout, demand))
+                    .orElse(null);
+            if (home != null && !shape.isNothing()) {
+                Tally tally = tallies.computeIfAbsent(home, first -> new Tally());
+                double share = 1.0 / layout.fitting(home, shape);
+                tally.needed += share * demand.needed();
+                tally.surplus += share * Math.max(0, demand.placed() - demand.needed());
+                if (share * demand.needed() > tally.ofLargest) {
+                    tally.largest = demand;
+                    tally.ofLargest = share * demand.needed();
+                }
+            }
+        }
+        return tallies;
+    }
+}

@@ -1,0 +1,37 @@
+package io.swell.controller.nodes;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** How long the latest nodes of a pool took from their order to their first report. */
+final class StartTimes {
+
+    /** Enough for a 90th percentile that one slow start does not decide. */
+    private static final int REMEMBERED = 20;
+
+    private final Deque<Long> latest = new ArrayDeque<>();
+    private long usualMicros;
+
+    StartTimes(long assumedMicros) {
+        this.usualMicros = assumedMicros;
+    }
+
+    void add(long micros) {
+        latest.addLast(micros);
+        if (latest.size() > REMEMBERED) {
+            latest.removeFirst();
+        }
+        usualMicros = latest.stream().sorted().toList().get((int) Math.ceil(0.9 * latest.size()) - 1);
+    }
+
+    /** The 90th percentile. */
+    long usualMicros() {
+        return usualMicros;
+    }
+
+    /** Oldest first. */
+    List<Long> all() {
+        return List.copyOf(latest);
+    }
+}

@@ -1,0 +1,276 @@
+package io.swell.controller.nodes;
+
+import static java.util.Objects.requireNonNull;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.ReplicaTemplate;
+import io.swell.controller.nodes.NodeCommand.Call;
+import io.swell.controller.nodes.ProviderAnswer.Method;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** The pure parts of a controller, with simulated hosts and platforms. Targets are set by hand. */
+final class PooledCluster {
+
+    static final long STEP_MICROS = Times.SECOND / 2;
+
+    /** A call that takes effect, and is answered, at that time. */
+    private record Delayed(Call call, NodeScaler asker, long atMicros) {}
+
+    final Map<String, SimulatedPlatform> platforms = new LinkedHashMap<>();
+    final List<SimulatedHost> outside = new ArrayList<>();
+    final List<ReplicaOperation> orders = new ArrayList<>();
+    final List<NodeCommand> commands = new ArrayList<>();
+    final SplittableRandom random;
+    /** The share of calls that fail, before or after their effect, or are made twice, and of orders to hosts that are lost. */
+    double faults;
+
+    long now;
+    double nodeSeconds;
+    ReplicaFleet fleet;
+    NodeScaler scaler;
+
+    private final SwellSettings settings;
+    private final DeployedSpecs specs;
+    private final Map<DeploymentId, Integer> targets = new HashMap<>();
+    private final Map<DeploymentId, String> versions = new HashMap<>();
+    private final List<Delayed> calls = new ArrayList<>();
+    private final Set<SimulatedHost> everyHost = new HashSet<>();
+    private final Set<ProcessId> members = new HashSet<>();
+    private Autoscaler autoscaler;
+    private int replicasNamed;
+
+    /** @param hocon the content of {@code swell} */
+    PooledCluster(String hocon) {
+        this(hocon, 1);
+    }
+
+    PooledCluster(String hocon, long seed) {
+        this.random = new SplittableRandom(seed);
+        this.settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("swell {" + hocon + "}").withFallback(ConfigFactory.defaultReference()));
+        this.specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
+        settings.nodePools().forEach(pool -> platforms.put(pool.name(), new SimulatedPlatform(pool)));
+        settings.deployments().forEach(deployment -> targets.put(deployment.id(), 0));
+        replaceController();
+    }
+
+    /** The new one knows the targets, and nothing else. Calls of the old one may still take effect. */
+    void replaceController() {
+        autoscaler = new Autoscaler(settings.controller(), () -> 0);
+        fleet = new ReplicaFleet(
+                settings.controller(), Duration.ofSeconds(3), () -> "r" + ++replicasNamed, random, now);
+        scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, now);
+        members.clear();
+        for (DeploymentConfig config : settings.deployments()) {
+            autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), now);
+            update(config.id().name(), versions.getOrDefault(config.id(), "1"));
+            scale(config.id().name(), requireNonNull(targets.get(config.id())));
+        }
+    }
+
+    PooledCluster scale(String deployment, int replicas) {
+        DeploymentId id = new DeploymentId(deployment);
+        targets.put(id, replicas);
+        autoscaler.order(id, new ScalingOrder(ScalingOrder.Kind.SCALE, replicas, ScalingOrder.UNLIMITED), now);
+        return this;
+    }
+
+    void update(String deployment, String version) {
+        DeploymentConfig config = requireNonNull(specs.config(new DeploymentId(deployment)));
+        versions.put(config.id(), version);
+        fleet.deploy(config.id(), new ReplicaTemplate(version, config.resources(), config.gracefulShutdownTimeout()));
+    }
+
+    SimulatedHost addOutside(String name, double cpu) {
+        SimulatedHost host = new SimulatedHost("", name, 1, new ResourceAmounts(Map.of("cpu", cpu)));
+        outside.add(host);
+        return host;
+    }
+
+    /** The first pool. */
+    SimulatedPlatform platform() {
+        return platforms.values().iterator().next();
+    }
+
+    SimulatedPlatform platform(String pool) {
+        return requireNonNull(platforms.get(pool));
+    }
+
+    List<SimulatedHost> hosts() {
+        return Stream.concat(
+                        outside.stream(),
+                        platforms.values().stream()
+                                .flatMap(platform -> platform.machines.values().stream())
+                                .map(machine -> machine.host)
+                                .filter(Objects::nonNull))
+                .toList();
+    }
+
+    int running(String deployment) {
+        return hosts().stream()
+                .mapToInt(host -> host.running(deployment).size())
+                .sum();
+    }
+
+    List<ReplicaId> cutOff() {
+        return everyHost.stream().flatMap(host -> host.cutOff.stream()).toList();
+    }
+
+    NodesStatus status() {
+        return scaler.planner().status().orElseThrow();
+    }
+
+    /** Of the first pool. */
+    PoolStatus pool() {
+        return status().pools().get(0);
+    }
+
+    PooledCluster run(double seconds) {
+        for (long end = now + (long) (seconds * Times.SECOND); now < end; ) {
+            step();
+        }
+        return this;
+    }
+
+    /** Returns the seconds that it took. */
+    double runUntil(BooleanSupplier done, double mostSeconds) {
+        long began = now;
+        while (!done.getAsBoolean()) {
+            if (now - began >= mostSeconds * Times.SECOND) {
+                throw new AssertionError(
+                        "not within " + mostSeconds + " s: " + scaler.planner().status());
+            }
+            step();
+        }
+        return (double) (now - began) / Times.SECOND;
+    }
+
+    void step() {
+        now += STEP_MICROS;
+        for (SimulatedPlatform platform : platforms.values()) {
+            nodeSeconds += platform.machines.size() * (double) STEP_MICROS / Times.SECOND;
+            platform.advance(now);
+        }
+        report();
+        turn();
+        for (int round = 0; round < 3 && answerCalls(); round++) {
+            turn();
+        }
+    }
+
+    private void report() {
+        Set<ProcessId> present = new HashSet<>();
+        for (SimulatedHost host : hosts()) {
+            present.add(host.process);
+            everyHost.add(host);
+            if (host.mayRunController) {
+                fleet.mayRunController(host.process);
+            }
+        }
+        members.stream().filter(member -> !present.contains(member)).forEach(gone -> fleet.hostGone(gone, now));
+        members.clear();
+        members.addAll(present);
+        fleet.hostsExpected(present);
+        for (SimulatedHost host : hosts()) {
+            host.advance(now);
+            if (!isFaulty()) {
+                fleet.hostReported(host.report(now), now);
+            }
+        }
+    }
+
+    private void turn() {
+        if (fleet.isComplete()) {
+            autoscaler.decide(now);
+            targets.keySet().forEach(id -> fleet.setTarget(id, autoscaler.target(id)));
+            scaler.plan(now).forEach(this::send);
+        }
+        for (ReplicaOperation order : fleet.plan(now)) {
+            orders.add(order);
+            host(order.host()).ifPresent(host -> host.obey(order, now));
+        }
+        fleet.takeQuestions();
+    }
+
+    private void send(NodeCommand command) {
+        commands.add(command);
+        if (command instanceof NodeCommand.Seal seal) {
+            host(seal.host()).ifPresent(SimulatedHost::seal);
+        } else if (command instanceof Call call) {
+            calls.add(new Delayed(call, scaler, now + (isFaulty() ? random.nextLong(5 * Times.SECOND) : 0)));
+        }
+    }
+
+    /** Empty if it is gone, or the message is lost. */
+    private Optional<SimulatedHost> host(ProcessId process) {
+        return isFaulty()
+                ? Optional.empty()
+                : hosts().stream().filter(host -> host.process.equals(process)).findFirst();
+    }
+
+    private boolean answerCalls() {
+        List<Delayed> due =
+                calls.stream().filter(call -> call.atMicros() <= now).toList();
+        calls.removeAll(due);
+        due.forEach(delayed -> delayed.asker().answered(carryOut(delayed.call()), now));
+        return !due.isEmpty();
+    }
+
+    private ProviderAnswer carryOut(Call call) {
+        SimulatedPlatform platform = platform(call.pool());
+        Map<Method, String> failures = new EnumMap<>(Method.class);
+        call.growTo().ifPresent(count -> attempt(platform, Method.GROW, () -> platform.growTo(count, now), failures));
+        call.cancelTo()
+                .ifPresent(count -> attempt(platform, Method.CANCEL, () -> platform.cancelOrders(count), failures));
+        call.remove().forEach(id -> attempt(platform, Method.REMOVE, () -> platform.remove(id, now), failures));
+        attempt(platform, Method.LIST, () -> platform.protections.putAll(call.protect()), failures);
+        return new ProviderAnswer(
+                call.pool(),
+                failures.containsKey(Method.LIST) ? Optional.empty() : Optional.of(platform.list(now)),
+                failures);
+    }
+
+    private void attempt(SimulatedPlatform platform, Method method, Runnable effect, Map<Method, String> failures) {
+        if (!platform.outage.isEmpty() || isFaulty()) {
+            failures.put(method, platform.outage.isEmpty() ? "refused" : platform.outage);
+            return;
+        }
+        effect.run();
+        if (isFaulty()) {
+            effect.run();
+        }
+        if (isFaulty()) {
+            failures.put(method, "timed out after its effect");
+        }
+    }
+
+    private boolean isFaulty() {
+        return faults > 0 && random.nextDouble() < faults;
+    }
+}

@@ -1,0 +1,137 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.fleet.HostChanges;
+import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.hosts.HostNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A replica host in virtual time. Replicas start in a second and may have a job; it notes each job that is cut off. */
+final class SimulatedHost {
+
+    static final class Hosted {
+        final String version;
+        final long graceMicros;
+        ReplicaPhase phase = ReplicaPhase.STARTING;
+        long readyMicros;
+        long jobEndsMicros;
+        long deadlineMicros = Long.MAX_VALUE;
+
+        Hosted(String version, long graceMicros, long readyMicros) {
+            this.version = version;
+            this.graceMicros = graceMicros;
+            this.readyMicros = readyMicros;
+        }
+    }
+
+    final ProcessId process;
+    final String pool;
+    final String id;
+    final ResourceAmounts resources;
+    final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
+    final List<ReplicaId> cutOff = new ArrayList<>();
+    boolean isOlder;
+    boolean mayRunController;
+    boolean sealed;
+    boolean leaving;
+
+    private final Set<ReplicaId> stopped = new HashSet<>();
+    private long sequence;
+
+    SimulatedHost(String pool, String id, long incarnation, ResourceAmounts resources) {
+        this.process = new ProcessId(id + ":2551", incarnation);
+        this.pool = pool;
+        this.id = id;
+        this.resources = resources;
+    }
+
+    void obey(ReplicaOperation order, long now) {
+        Hosted known = replicas.get(order.replica());
+        if (order instanceof ReplicaOperation.Start start) {
+            if (known == null && !sealed && !leaving && !stopped.contains(start.replica())) {
+                long grace = Times.micros(start.template().gracefulShutdownTimeout());
+                replicas.put(start.replica(), new Hosted(start.template().version(), grace, now + Times.SECOND));
+            }
+        } else if (order instanceof ReplicaOperation.Drain drain) {
+            if (known != null && known.phase == ReplicaPhase.RUNNING) {
+                known.phase = ReplicaPhase.DRAINING;
+                known.deadlineMicros = drain.withoutDeadline() ? Long.MAX_VALUE : now + known.graceMicros;
+            }
+        } else {
+            stopped.add(order.replica());
+            if (replicas.remove(order.replica()) != null && known != null && known.jobEndsMicros > now) {
+                cutOff.add(order.replica());
+            }
+        }
+    }
+
+    void seal() {
+        sealed |= replicas.isEmpty();
+    }
+
+    void advance(long now) {
+        replicas.forEach((replica, hosted) -> {
+            if (hosted.phase == ReplicaPhase.STARTING && now >= hosted.readyMicros) {
+                hosted.phase = ReplicaPhase.RUNNING;
+            } else if (hosted.phase == ReplicaPhase.DRAINING
+                    && now >= Math.min(hosted.jobEndsMicros, hosted.deadlineMicros)) {
+                if (hosted.jobEndsMicros > now) {
+                    cutOff.add(replica);
+                }
+                hosted.jobEndsMicros = 0;
+                hosted.phase = ReplicaPhase.DRAINED;
+            }
+        });
+    }
+
+    /** Always an inventory. */
+    HostChanges report(long now) {
+        List<ObservedReplica> observed = new ArrayList<>();
+        replicas.forEach((replica, hosted) -> observed.add(new ObservedReplica(
+                replica,
+                hosted.version,
+                hosted.phase,
+                "",
+                null,
+                OptionalInt.of(hosted.jobEndsMicros > now ? 1 : 0),
+                0,
+                "")));
+        boolean withoutDeadline = replicas.values().stream()
+                .anyMatch(hosted -> hosted.phase == ReplicaPhase.DRAINING && hosted.deadlineMicros == Long.MAX_VALUE);
+        HostNode node = pool.isEmpty() ? HostNode.OUTSIDE : new HostNode(pool, id, sealed, withoutDeadline, jobs(now));
+        return new HostChanges(
+                process,
+                HostChanges.EVERYTHING,
+                ++sequence,
+                resources,
+                leaving,
+                observed,
+                List.of(),
+                isOlder ? Optional.empty() : Optional.of(node));
+    }
+
+    int jobs(long now) {
+        return (int) replicas.values().stream()
+                .filter(hosted -> hosted.jobEndsMicros > now)
+                .count();
+    }
+
+    List<Hosted> running(String deployment) {
+        return replicas.entrySet().stream()
+                .filter(each -> each.getKey().deployment().name().equals(deployment)
+                        && each.getValue().phase == ReplicaPhase.RUNNING)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}

@@ -1,0 +1,117 @@
+package io.swell.shared.protocol;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The node pools: their nodes, why each stays, and what they have cost.
+ *
+ * @param pools in order of name
+ * @param outside nodes for replicas that are in no pool
+ * @param troubles that belong to no pool, such as a replica that fits none
+ */
+public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List<String> troubles) {
+
+    /** Of a controller that has not planned yet. */
+    public static final NodesStatus UNKNOWN = new NodesStatus(List.of(), List.of(), List.of());
+
+    /**
+     * One pool.
+     *
+     * @param count nodes that are paid for, including those that start or end
+     * @param wanted nodes that the replicas and the spare room need; may be above {@code maxNodes}
+     * @param spare room that is kept free, in nodes
+     * @param startMillis from the order of a node until it has joined, at the 90th percentile; {@code start-time} until measured
+     * @param managedBy another autoscaler that sizes the pool, which Swell then only advises; empty for none
+     * @param troubles why it does not get the nodes that it needs, or cannot remove one
+     * @param nodes in order of id; of very large pools only the first
+     */
+    public record PoolStatus(
+            String name,
+            String provider,
+            int minNodes,
+            int maxNodes,
+            int count,
+            int wanted,
+            double spare,
+            long startMillis,
+            String managedBy,
+            List<String> troubles,
+            List<NodeStatus> nodes,
+            Usage usage) {}
+
+    /**
+     * One node.
+     *
+     * @param id at its provider; empty outside pools
+     * @param address empty unless it is a member of the cluster
+     * @param state {@code starting}, {@code open}, {@code closed}, {@code sealed}, {@code unreachable} or {@code ending}
+     * @param used the largest share of a resource that its replicas take, from 0 to 1
+     * @param why it stays, or what it waits for
+     */
+    public record NodeStatus(String id, String address, String state, int replicas, double used, String why) {}
+
+    /**
+     * Node-seconds of a pool, by what they were paid for.
+     *
+     * @param seconds how long they have been counted
+     * @param peakNodes most nodes at a time
+     * @param deployments by name; each replica counts with its largest share of a resource. Beyond the 200 largest, the rest is
+     *     added up under {@link #OTHERS}
+     * @param spare free room that a replica could use
+     * @param starting nodes that have not joined yet
+     * @param draining replicas that drain, and nodes that are closed or end
+     * @param unusable free room in which no replica fits, and nodes that cannot be reached
+     * @param paid all of these together
+     * @param fixedFleet what {@code peakNodes} would have cost all the time
+     */
+    public record Usage(
+            double seconds,
+            int peakNodes,
+            double pricePerHour,
+            Map<String, Double> deployments,
+            double spare,
+            double starting,
+            double draining,
+            double unusable,
+            Bill paid,
+            Bill fixedFleet) {
+
+        /** No deployment can have this name. */
+        public static final String OTHERS = "(others)";
+
+        /** Adds up the bills. */
+        public static Usage of(
+                double seconds,
+                int peakNodes,
+                double pricePerHour,
+                Map<String, Double> deployments,
+                double spare,
+                double starting,
+                double draining,
+                double unusable) {
+            double used = deployments.values().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .sum();
+            return new Usage(
+                    seconds,
+                    peakNodes,
+                    pricePerHour,
+                    deployments,
+                    spare,
+                    starting,
+                    draining,
+                    unusable,
+                    Bill.of(used + spare + starting + draining + unusable, pricePerHour),
+                    Bill.of(peakNodes * seconds, pricePerHour));
+        }
+    }
+
+    /** Node-seconds and their price, in the currency of {@code price-per-hour}. */
+    public record Bill(double nodeSeconds, double price) {
+
+        public static Bill of(double nodeSeconds, double pricePerHour) {
+            return new Bill(nodeSeconds, nodeSeconds / 3_600 * pricePerHour);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package io.swell.shared.protocol.hosts;
+
+/**
+ * What a replica host reports of its node.
+ *
+ * @param pool empty for none
+ * @param id under which the pool's provider lists the node
+ * @param sealed whether the host is empty and refuses all starts, for ever
+ * @param drainsWithoutDeadline whether one of its replicas does; a new controller must not end it
+ * @param requestsAtRisk requests in progress that the end of the node might cut off; reported when it halves or doubles
+ */
+public record HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {
+
+    /** Of a node in no pool. */
+    public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
+}
