@@ -198,7 +198,7 @@ public final class ProcessParts implements HandleRegistry {
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
-        QueueWorkers.get(system).connect(controller, pusher, this::served);
+        QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
                 : Optional.empty();
@@ -249,13 +249,10 @@ public final class ProcessParts implements HandleRegistry {
     public void answered(AnsweredRequest request) {
         metrics.answered(request);
         requests.answered(request);
-        long serviceNanos = request.tookNanos() - request.waitedNanos();
-        if (request.isDeployed() && serviceNanos > 0) {
-            served(request.deployment(), serviceNanos);
-        }
     }
 
-    private void served(DeploymentId deployment, long nanos) {
+    @Override
+    public void slotUsed(DeploymentId deployment, long nanos) {
         servedForHistory.count(deployment, nanos);
         if (recorder.isPresent()) {
             servedForRecorder.count(deployment, nanos);

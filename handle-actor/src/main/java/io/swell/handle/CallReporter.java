@@ -38,6 +38,13 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
     }
 
     @Override
+    public void slotUsed(long forNanos) {
+        if (replicas.get().isOfDeployment()) {
+            registry.slotUsed(deployment, forNanos);
+        }
+    }
+
+    @Override
     public void needsReplicas() {
         registry.urgent(deployment);
     }

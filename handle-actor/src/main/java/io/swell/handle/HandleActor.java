@@ -12,13 +12,13 @@ import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
-import io.swell.handle.routing.Admission;
 import io.swell.handle.routing.Call;
 import io.swell.handle.routing.Nanos;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.ReplicaReplies;
 import io.swell.handle.routing.RequestDispatcher;
 import io.swell.handle.routing.RunningReplicas;
+import io.swell.handle.routing.WaitingMemory;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
@@ -73,6 +73,10 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     /** Much longer than a call takes to arrive from a thread of this process. */
     private static final Duration ARRIVAL_TIME = Duration.ofMillis(100);
 
+    /** For all handles of the JVM. One deployment can take a quarter of the heap. */
+    private static final WaitingMemory MEMORY =
+            new WaitingMemory(Runtime.getRuntime().maxMemory() / 3, RequestSize::of);
+
     private static final String LEAVING = "this process is leaving";
 
     private final HandleId id;
@@ -102,7 +106,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             HandleRegistry registry,
             LongSupplier nanoTime,
             RandomGenerator random) {
-        return create(id, settings, directory, registry, nanoTime, random, Admission.OF_JVM);
+        return create(id, settings, directory, registry, nanoTime, random, MEMORY);
     }
 
     static Behavior<HandleCommand> create(
@@ -112,12 +116,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             HandleRegistry registry,
             LongSupplier nanoTime,
             RandomGenerator random,
-            Admission admission) {
+            WaitingMemory memory) {
         return Behaviors.setup(context -> {
             LoadMeter meter = new LoadMeter(nanoTime.getAsLong());
             registry.register(id, meter, context.getSelf());
             directory.tell(new SubscribeHandle(id.deployment(), context.getSelf()));
-            return new HandleActor(context, id, settings, registry, meter, nanoTime, random, admission);
+            return new HandleActor(context, id, settings, registry, meter, nanoTime, random, memory);
         });
     }
 
@@ -129,7 +133,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             LoadMeter meter,
             LongSupplier nanoTime,
             RandomGenerator random,
-            Admission admission) {
+            WaitingMemory memory) {
         super(context);
         this.id = id;
         this.settings = settings;
@@ -140,7 +144,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 id.deployment(), meter, new CallReporter(id.deployment(), registry, this::replicas));
         ActorRef<HandleCommand> self = context.getSelf();
         this.dispatcher = new RequestDispatcher(
-                ongoing, settings, admission, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
+                ongoing, settings, memory, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
         this.replies = new ReplicaReplies(dispatcher);
     }
 

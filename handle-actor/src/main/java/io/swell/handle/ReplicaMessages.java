@@ -28,9 +28,6 @@ import java.util.function.LongSupplier;
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
 final class ReplicaMessages implements ReplicaSender {
 
-    private static final String TOO_MUCH_WAITS =
-            "large requests that wait to be sent take an eighth of this process's memory already";
-
     private final HandleId id;
     private final Serialization serialization;
     private final PayloadFormat format;
@@ -57,6 +54,9 @@ final class ReplicaMessages implements ReplicaSender {
         ActorRef<ReplicaCommand> replica =
                 routes.find(attempt.replica().replica()).orElseThrow();
         Call call = attempt.call();
+        if (!channel.takes(attempt.encodedBytes(), replica)) {
+            return noRoom();
+        }
         try {
             Payload payload = Payload.of(call.content());
             if (replica.path().address().hasLocalScope()) {
@@ -69,8 +69,9 @@ final class ReplicaMessages implements ReplicaSender {
                     return Optional.of(
                             new HandlerFailed(id.deployment(), HandlerFailed.REQUEST_TOO_LARGE, tooLarge.get()));
                 }
-                if (!channel.takes(payload)) {
-                    return Optional.of(new Rejected(id.deployment(), 0, TOO_MUCH_WAITS));
+                attempt.encodedAs(payload.encodedSize());
+                if (!channel.takes(payload.encodedSize(), replica)) {
+                    return noRoom();
                 }
             }
             Payload content = payload;
@@ -96,6 +97,10 @@ final class ReplicaMessages implements ReplicaSender {
             HandleLog.unsendable(id, why);
             return Optional.of(new HandlerFailed(id.deployment(), HandlerFailed.REQUEST_UNSENDABLE, why));
         }
+    }
+
+    private Optional<RequestOutcome.Failure> noRoom() {
+        return Optional.of(new Rejected(id.deployment(), 0, "the connection for large requests has no room"));
     }
 
     @Override

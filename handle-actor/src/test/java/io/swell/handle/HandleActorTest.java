@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.SubscribeHandle;
-import io.swell.handle.routing.Admission;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.HandleCommand;
@@ -123,7 +122,7 @@ class HandleActorTest {
 
     @Test
     void rejectsRequestsBeyondWhatFitsInMemory() {
-        ActorRef<HandleCommand> small = bench.handle(new Admission(Admission.waitingInJvm() + 1));
+        ActorRef<HandleCommand> small = bench.handle(2_000);
         bench.route(small, 1, -1, "r1");
         bench.call(small, 1);
         bench.call(small, 2);

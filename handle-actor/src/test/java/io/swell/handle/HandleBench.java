@@ -9,12 +9,12 @@ import akka.serialization.SerializationExtension;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.Routes;
-import io.swell.handle.routing.Admission;
 import io.swell.handle.routing.CallEvent;
 import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.routing.WaitingLine;
+import io.swell.handle.routing.WaitingMemory;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
@@ -64,6 +64,7 @@ final class HandleBench implements AutoCloseable {
     final TestProbe<RequestOutcome> caller = kit.createTestProbe();
     final AtomicInteger urgent = new AtomicInteger();
     final List<AnsweredRequest> answered = new CopyOnWriteArrayList<>();
+    final List<Duration> slotsUsed = new CopyOnWriteArrayList<>();
     final List<CallEvent> events = new CopyOnWriteArrayList<>();
 
     private final ManualTime scheduler = ManualTime.get(kit.system());
@@ -79,10 +80,10 @@ final class HandleBench implements AutoCloseable {
     private Optional<Duration> sloWait = Optional.empty();
 
     ActorRef<HandleCommand> handle() {
-        return handle(new Admission(Long.MAX_VALUE));
+        return handle(Long.MAX_VALUE);
     }
 
-    ActorRef<HandleCommand> handle(Admission admission) {
+    ActorRef<HandleCommand> handle(long memoryBytes) {
         return kit.spawn(HandleActor.create(
                 new HandleId(ECHO, ++lastHandle),
                 new HandleSettings(TIMEOUT, BACKOFF, BACKOFF.multipliedBy(4), ABANDON_INTERVAL, Duration.ofSeconds(1)),
@@ -90,7 +91,7 @@ final class HandleBench implements AutoCloseable {
                 new Registry(),
                 nanoTime::get,
                 new SplittableRandom(lastHandle),
-                admission));
+                new WaitingMemory(memoryBytes, RequestSize::of)));
     }
 
     TestProbe<ReplicaCommand> replica(String name) {
@@ -273,6 +274,11 @@ final class HandleBench implements AutoCloseable {
         @Override
         public void answered(AnsweredRequest request) {
             answered.add(request);
+        }
+
+        @Override
+        public void slotUsed(DeploymentId deployment, long nanos) {
+            slotsUsed.add(Duration.ofNanos(nanos));
         }
 
         @Override

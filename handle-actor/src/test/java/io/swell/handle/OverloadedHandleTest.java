@@ -9,7 +9,6 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome.Completed;
-import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
@@ -67,17 +66,34 @@ class OverloadedHandleTest {
     }
 
     @Test
-    void aRequestThatCannotBeAnsweredInTimeDoesNotBegin() {
+    void aRequestWithLittleTimeLeftGetsAFreeSlot() {
         bench.learnResponseTime(handle, Duration.ofSeconds(1));
         bench.call(handle, "running");
-        bench.call(handle, "hopeless", Duration.ofMillis(1_500));
+        bench.call(handle, "quick", Duration.ofMillis(1_500));
         bench.settle(handle);
         bench.advance(Duration.ofSeconds(1), handle);
-        serveInOrder("running");
+        serveInOrder("running", "quick");
 
         bench.caller.expectMessage(new Completed("running"));
-        assertThat(bench.caller.expectMessageClass(Expired.class).begun()).isFalse();
-        assertThat(bench.events).containsExactly(CallEvent.REFUSED_DEADLINE);
+        bench.caller.expectMessage(new Completed("quick"));
+    }
+
+    @Test
+    void aStreamCountsWithItsTimeInTheSlot() {
+        bench.route(handle, 1, 2, "r1");
+        bench.call(handle, "stream");
+        long id = bench.executed("r1", "stream").requestId();
+        handle.tell(new RequestCompleted(id, Payload.of("ref"), false, true));
+        bench.caller.expectMessage(new Completed("ref"));
+        bench.settle(handle);
+        bench.advance(Duration.ofSeconds(5), handle);
+        handle.tell(new RequestUnknown(id));
+        for (int i = 0; i < 4; i++) {
+            bench.call(handle, i);
+        }
+
+        assertThat(bench.caller.expectMessageClass(Rejected.class).retryAfter()).contains(Duration.ofSeconds(10));
+        assertThat(bench.slotsUsed).containsExactly(Duration.ofSeconds(5));
     }
 
     @Test

@@ -137,6 +137,9 @@ class RetriedCallsTest {
         bench.setRouting(IDEMPOTENT);
         bench.learnResponseTime(handle, Duration.ofMillis(100));
         Execute slow = atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.loadOf("r3").tryReserve(1); // so that r2 is less loaded
+        bench.route(handle, 2, -1, "r1", "r2", "r3");
+        bench.settle(handle);
         bench.advance(Duration.ofMillis(99), handle);
         assertThat(bench.events).isEmpty();
 
@@ -146,5 +149,65 @@ class RetriedCallsTest {
         bench.caller.expectMessage(new Completed("quick"));
         bench.replica("r1").expectMessage(new Abandon(slow.requestId(), handle, true));
         assertThat(bench.load(handle).running()).as("the loser keeps its slot").isOne();
+    }
+
+    @Test
+    void aHedgeDoesNotTakeTheLastReplicaWithRoom() {
+        bench.setRouting(IDEMPOTENT);
+        bench.learnResponseTime(handle, Duration.ofMillis(100));
+        atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.advance(Duration.ofSeconds(1), handle);
+
+        assertThat(bench.events).isEmpty();
+    }
+
+    @Test
+    void aCallThatSawACrashLeavesTheLastReplicaToOthersAndWaitsForANewOne() {
+        crash(atFirstOfTwo(IDEMPOTENT, CallChain.NONE));
+        bench.call(handle, "b");
+        HandleBench.complete(bench.executed("r2", "b"), "done");
+        bench.caller.expectMessage(new Completed("done"));
+
+        bench.route(handle, "r2", "r3");
+        bench.executed("r3", "a");
+    }
+
+    @Test
+    void callsThatSawACrashLeaveTheSameReplicaAlone() {
+        bench.setRouting(IDEMPOTENT);
+        bench.route(handle, 2, -1, "r1");
+        bench.call(handle, "a");
+        bench.call(handle, "b");
+        bench.route(handle, 2, -1, "r1", "r2", "r3");
+        crash(bench.executed("r1", "a"));
+        crash(bench.executed("r1", "b"));
+
+        bench.executed("r3", "a");
+        bench.executed("r3", "b");
+    }
+
+    @Test
+    void aCallThatSawTheOnlyReplicaCrashFailsAtOnce() {
+        bench.setRouting(IDEMPOTENT);
+        bench.route(handle, "r1");
+        bench.call(handle, "a");
+        crash(bench.executed("r1", "a"));
+
+        bench.caller.expectMessageClass(HandlerFailed.class);
+    }
+
+    @Test
+    void aCallThatHasLostTwoNodesLeavesTheLastOneAlone() {
+        atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
+        bench.end(handle, "r1");
+        bench.executed("r2", "a");
+        bench.route(handle, "r2", "r3");
+        bench.end(handle, "r2");
+
+        assertThat(bench.load(handle).queued()).isOne();
+    }
+
+    private void crash(Execute execute) {
+        handle.tell(new RequestFailed(execute.requestId(), HandlerFailed.REPLICA_STOPPED, "failed", false, true));
     }
 }

@@ -10,6 +10,7 @@ import io.swell.shared.protocol.HandleCommand.SlotOffered;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.trace.CallChain;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,20 @@ class SlotOffersTest {
         bench.settle(a);
         bench.advance(HandleBench.BACKOFF.multipliedBy(4), a);
         bench.executed("r1", "a1");
+    }
+
+    @Test
+    void aHigherPriorityIsSentWithoutAnOfferButOnlyOnce() {
+        routeBoth(5);
+        bench.call(a, "normal");
+        refuse(bench.executed("r1", "normal"));
+
+        bench.call(a, "high", CallChain.NONE.withPriority(1));
+        refuse(bench.executed("r1", "high"));
+        bench.replica("r1").expectNoMessage(Duration.ZERO);
+
+        a.tell(new SlotOffered(HandleBench.id("r1"), true));
+        bench.executed("r1", "high");
     }
 
     private void routeBoth(int maxOngoing) {

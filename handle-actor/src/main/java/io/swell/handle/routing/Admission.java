@@ -2,49 +2,48 @@ package io.swell.handle.routing;
 
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 
-/** Decides whether a new call may wait. If there is no room, it takes the place of a call of a lower rank or is refused. */
-public final class Admission {
+/** Decides whether a new call may wait. If there is no room, it takes the place of calls of a lower rank or is refused. */
+final class Admission {
 
-    /** A waiting request needs about a kilobyte beside its content; all together may take about an eighth of the heap. */
-    public static final Admission OF_JVM = new Admission(Runtime.getRuntime().maxMemory() / (8 * 1_024));
+    private static final String DISPLACED = "the queue is full, and a more important request took its place";
+    private static final String NO_MEMORY =
+            "the requests that wait for it in this process have reached the limit for its memory";
 
-    private final long mostWaiting;
-
-    /** @param mostWaiting most requests that may wait in all handles of this JVM */
-    public Admission(long mostWaiting) {
-        this.mostWaiting = mostWaiting;
-    }
-
-    public static long waitingInJvm() {
-        return CallQueue.allWaiting();
-    }
+    private Admission() {}
 
     /** Queues or refuses the call, and returns whether it waits. */
-    boolean admit(Call call, OngoingRequests ongoing, long nowNanos) {
-        CallQueue queue = ongoing.attempts.queue();
-        boolean isMemoryFull = waitingInJvm() >= mostWaiting;
+    static boolean admit(Call call, OngoingRequests ongoing, WaitingMemory memory, long nowNanos) {
         int max = ongoing.replicas().limits().maxQueuedRequests();
-        if (isMemoryFull || (max >= 0 && queue.size() >= max)) {
-            Attempt displaced = queue.displacedBy(call.rank());
-            if (displaced == null) {
-                String why = isMemoryFull
-                        ? mostWaiting + " requests wait in this process already, which is the limit for its memory"
-                        : "";
-                ongoing.listener.happened(isMemoryFull ? CallEvent.REFUSED_MEMORY : CallEvent.REFUSED_QUEUE_FULL);
-                ongoing.reject(call, rejection(ongoing, why), nowNanos);
+        if (max >= 0 && ongoing.attempts.queue().size() >= max && !displace(call, ongoing, nowNanos)) {
+            ongoing.listener.happened(CallEvent.REFUSED_QUEUE_FULL);
+            ongoing.reject(call, rejection(ongoing, "", nowNanos), nowNanos);
+            return false;
+        }
+        WaitingMemory.Size size = memory.sizeOf(call);
+        while (!memory.hold(ongoing.deployment, call, size)) {
+            if (!displace(call, ongoing, nowNanos)) {
+                ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
+                ongoing.reject(call, rejection(ongoing, NO_MEMORY, nowNanos), nowNanos);
                 return false;
             }
-            ongoing.listener.happened(CallEvent.REFUSED_PRIORITY);
-            String why = "the queue is full, and a more important request took its place";
-            ongoing.fail(displaced, rejection(ongoing, why), nowNanos);
         }
         ongoing.enqueue(call, nowNanos);
         return true;
     }
 
+    private static boolean displace(Call call, OngoingRequests ongoing, long nowNanos) {
+        Attempt displaced = ongoing.attempts.queue().displacedBy(call.rank());
+        if (displaced != null) {
+            ongoing.listener.happened(CallEvent.REFUSED_PRIORITY);
+            ongoing.fail(displaced, rejection(ongoing, DISPLACED, nowNanos), nowNanos);
+        }
+        return displaced != null;
+    }
+
     /** A rejection that says when the present queue will have been served. */
-    private static Rejected rejection(OngoingRequests ongoing, String why) {
+    private static Rejected rejection(OngoingRequests ongoing, String why, long nowNanos) {
         RunningReplicas running = ongoing.replicas();
+        running.history().reviewIfDue(running, nowNanos, ongoing.listener::happened);
         return new Rejected(
                 ongoing.deployment,
                 running.limits().maxQueuedRequests(),

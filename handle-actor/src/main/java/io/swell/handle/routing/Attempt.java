@@ -41,6 +41,14 @@ public final class Attempt {
     long id;
     long sentNanos;
 
+    /** Whether it has little time left and waits behind those that have more; see {@link Overload}. */
+    boolean isDeferred;
+
+    /** Whether it had a slot, but its replica never began it. */
+    boolean neverBegan;
+
+    private int encodedBytes;
+
     /** Null while it waits. */
     @Nullable
     ReplicaLoad replica;
@@ -114,7 +122,22 @@ public final class Attempt {
 
     /** Takes its message back if that still waits. If so, the replica never receives it. */
     boolean takeBack() {
-        return unsent != null && unsent.getAsBoolean();
+        neverBegan = unsent != null && unsent.getAsBoolean();
+        return neverBegan;
+    }
+
+    /** The size of its request in a message; 0 until it was encoded. */
+    public int encodedBytes() {
+        return encodedBytes;
+    }
+
+    public void encodedAs(int bytes) {
+        encodedBytes = bytes;
+    }
+
+    /** Attempts of a higher level get slots first: by rank, and within a rank those that are not deferred. */
+    int level() {
+        return 2 * call.rank() - (isDeferred ? 1 : 0);
     }
 
     /** Whether it may still answer the caller. */

@@ -30,7 +30,11 @@ public final class Call {
     private final long arrivedNanos;
     private final long deadlineNanos;
     private @Nullable Attempt latest;
+    private @Nullable Runnable whenAnswered;
     private boolean answered;
+
+    /** Whether a replica failed while it had this call, which may be the cause. */
+    boolean sawCrash;
 
     /** How long it waited for its first replica. */
     long queuedNanos = STILL_QUEUED;
@@ -162,11 +166,19 @@ public final class Call {
         return Objects.requireNonNullElse(begun, last);
     }
 
+    /** Sets what releases its memory. */
+    void whenAnswered(Runnable release) {
+        whenAnswered = release;
+    }
+
     void answer(RequestOutcome outcome) {
         if (answered) {
             throw new IllegalStateException("a caller is answered once; a second answer was: " + outcome);
         }
         answered = true;
+        if (whenAnswered != null) {
+            whenAnswered.run();
+        }
         caller.accept(outcome);
     }
 }

@@ -10,7 +10,7 @@ public enum CallEvent {
     REFUSED_MEMORY("refusals", "memory"),
     /** A waiting request made room for a more important one. */
     REFUSED_PRIORITY("refusals", "priority"),
-    /** A waiting request had too little time left to be answered. */
+    /** A request timed out after others had gone first, since it had too little time left. */
     REFUSED_DEADLINE("refusals", "deadline"),
     /** A retry or a hedge was not sent. */
     REFUSED_BUDGET("refusals", "retry_budget"),

@@ -1,12 +1,27 @@
 package io.swell.handle.routing;
 
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What one process has learned from its recent calls to a deployment. Shared by its handles, on several threads. */
 public final class CallHistory {
 
+    /** How an attempt ended at its replica. */
+    enum Result {
+        ANSWERED,
+        FAILED,
+        TIMED_OUT,
+        /** A later attempt was answered first. */
+        OVERTAKEN
+    }
+
     private final RetryBudget budget = new RetryBudget();
     private final ResponseTimes times = new ResponseTimes();
+    private final Overload overload = new Overload(times);
+    private final Outliers outliers = new Outliers();
+    private List<ReplicaLoad> described = List.of();
     private volatile long reviewedSecond = Long.MIN_VALUE;
     private volatile boolean hasOutliers;
 
@@ -18,9 +33,35 @@ public final class CallHistory {
         return times;
     }
 
+    Overload overload() {
+        return overload;
+    }
+
     /** Whether a replica was avoided at the last review. */
     boolean hasOutliers() {
         return hasOutliers;
+    }
+
+    /** Counts how an attempt ended at its replica: for a canary, the response times, overload and outliers. */
+    void record(Attempt attempt, Result result, long nowNanos) {
+        long took = nowNanos - attempt.sentNanos;
+        ReplicaScore score = attempt.replica().score();
+        attempt.replica().ended(result != Result.ANSWERED);
+        switch (result) {
+            case ANSWERED -> {
+                score.answered(Outliers.isSlow(took, times.medianNanos()));
+                times.answered(took, nowNanos);
+            }
+            case FAILED -> score.failed(times.answers());
+            case TIMED_OUT -> {
+                score.unanswered();
+                overload.timedOut(attempt, nowNanos);
+            }
+            case OVERTAKEN -> {
+                score.unanswered();
+                times.overtaken(took);
+            }
+        }
     }
 
     /** Updates percentiles and outliers, at most once a second. Calls trigger it, so that an idle deployment needs no timer. */
@@ -36,12 +77,20 @@ public final class CallHistory {
             return;
         }
         reviewedSecond = second;
-        times.review(running.limits().routing().hedgePercentile());
-        if (running.avoidsOutliers()) {
-            Outliers.review(running.replicas(), nowNanos, events);
+        List<ReplicaLoad> replicas = running.replicas();
+        if (!described.isEmpty() && Collections.disjoint(new HashSet<>(described), replicas)) {
+            times.forget();
+            overload.forget();
         }
-        hasOutliers = running.avoidsOutliers()
-                && running.replicas().stream()
-                        .anyMatch(replica -> replica.score().isAvoided(nowNanos));
+        described = replicas;
+        times.review(running.limits().routing().hedgePercentile(), nowNanos);
+        boolean compares = replicas.size() > 1 && running.limits().routing().avoidOutliers();
+        if (compares) {
+            outliers.review(replicas, nowNanos, events);
+        } else {
+            replicas.forEach(replica -> replica.score().beginSample());
+        }
+        hasOutliers = compares
+                && replicas.stream().anyMatch(replica -> replica.score().isAvoided(nowNanos));
     }
 }

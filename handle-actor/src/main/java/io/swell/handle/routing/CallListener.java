@@ -16,6 +16,9 @@ public interface CallListener {
      */
     void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos);
 
+    /** An attempt has left its replica. With streams, or if the caller gave up, that is later than the answer. */
+    default void slotUsed(long forNanos) {}
+
     default void happened(CallEvent event) {}
 
     /** A new call waits, and its deployment has no replica or its load has grown much. */

@@ -4,41 +4,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts of one handle that wait for a slot: by {@linkplain io.swell.shared.trace.CallChain#rank rank}, then in order of
  * arrival.
  *
- * <p>An attempt that can use only certain replicas is <i>parked</i> while they are full, so that it holds up no other.
+ * <p>An attempt that can use only certain replicas is <i>parked</i> while they are full, so that it holds up no other. Under {@link
+ * Overload}, one with too little time left is <i>deferred</i>: it gets a slot only if no other of its rank waits. Neither makes
+ * another attempt wait longer.
  */
 final class CallQueue {
 
     /** The first of the attempts that wait for these replicas. */
     record Parked(List<ReplicaLoad> replicas, Attempt first) {}
 
-    /** In all queues of this JVM, which share its memory. */
-    private static final LongAdder ALL_WAITING = new LongAdder();
-
     private final Lanes forAny = new Lanes();
+    private final Lanes deferred = new Lanes();
     private Map<List<ReplicaLoad>, Lanes> parked = Map.of();
     private int size;
 
-    static long allWaiting() {
-        return ALL_WAITING.sum();
-    }
-
     void add(Attempt attempt) {
-        forAny.add(attempt, attempt.call().rank());
+        attempt.isDeferred = false;
+        forAny.add(attempt);
         size++;
-        ALL_WAITING.increment();
     }
 
     void remove(Attempt attempt) {
         unlink(attempt);
         size--;
-        ALL_WAITING.decrement();
     }
 
     int size() {
@@ -46,45 +40,57 @@ final class CallQueue {
     }
 
     /**
-     * The attempt to serve next, of those that are not parked. That is the one of the highest rank that has waited longest,
-     * until it has used half of the time that it can wait: then the newest is served.
-     *
-     * @param responseNanos how long a replica usually needs
+     * Defers the attempts at the front that have less time left than this, and takes back those that have more. A timeout that
+     * was shorter from the start is no reason: such a request may be a quick one.
      */
-    @Nullable
-    Attempt next(long responseNanos, long nowNanos) {
-        Attempt first = forAny.first();
-        return first != null
-                        && 2 * first.call().ageNanos(nowNanos) > first.call().timeoutNanos() - responseNanos
-                ? forAny.last()
-                : first;
+    void defer(long neededNanos, long nowNanos) {
+        for (Attempt it = deferred.last(); it != null && !isShort(it, neededNanos, nowNanos); it = deferred.last()) {
+            unlink(it);
+            it.isDeferred = false;
+            forAny.add(it);
+        }
+        for (Attempt it = forAny.first(); it != null && isShort(it, neededNanos, nowNanos); it = forAny.first()) {
+            unlink(it);
+            it.isDeferred = true;
+            deferred.add(it);
+        }
     }
 
-    /** The oldest attempt of the highest rank, or else a parked one; null if none waits. */
+    /** The attempt to serve next, of those that are not parked. Of deferred ones that is the newest, which has the best chance. */
+    @Nullable
+    Attempt next() {
+        Attempt oldest = forAny.first();
+        Attempt newest = deferred.last();
+        return oldest == null || (newest != null && newest.level() > oldest.level()) ? newest : oldest;
+    }
+
+    /** The next attempt, or else a parked one; null if none waits. */
     @Nullable
     Attempt first() {
-        Attempt first = forAny.first();
-        return first != null || size == 0 ? first : parked().get(0).first();
+        Attempt next = next();
+        return next != null || size == 0 ? next : parked().get(0).first();
     }
 
     /** Whether all waiting attempts are parked. */
     boolean hasOnlyParked() {
-        return size > 0 && forAny.first() == null;
+        return size > 0 && next() == null;
     }
 
     /** The attempt that gives way to one of this rank if the queue is full; null if none does. */
     @Nullable
     Attempt displacedBy(int rank) {
-        return forAny.lastBelow(rank);
+        Attempt ordinary = forAny.lastBelow(rank);
+        Attempt late = deferred.lastBelow(rank);
+        return ordinary == null || (late != null && late.level() < ordinary.level()) ? late : ordinary;
     }
 
     void park(Attempt attempt, List<ReplicaLoad> replicas) {
         unlink(attempt);
+        attempt.isDeferred = false;
         if (parked.isEmpty()) {
             parked = new LinkedHashMap<>();
         }
-        parked.computeIfAbsent(replicas, key -> new Lanes())
-                .add(attempt, attempt.call().rank());
+        parked.computeIfAbsent(replicas, key -> new Lanes()).add(attempt);
     }
 
     /** One entry for each set of replicas for which attempts wait, highest rank first. */
@@ -106,10 +112,15 @@ final class CallQueue {
         for (Lanes lanes : parked.values()) {
             for (Attempt attempt = lanes.last(); attempt != null; attempt = lanes.last()) {
                 unlink(attempt);
-                forAny.add(attempt, attempt.call().rank());
+                forAny.add(attempt);
             }
         }
         parked = Map.of();
+    }
+
+    private static boolean isShort(Attempt attempt, long neededNanos, long nowNanos) {
+        Call call = attempt.call();
+        return call.remainingNanos(nowNanos) < neededNanos && call.timeoutNanos() > neededNanos;
     }
 
     private static void unlink(Attempt attempt) {

@@ -3,20 +3,20 @@ package io.swell.handle.routing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiting attempts by level, and within a level in order of their calls' arrival. Attempts are linked directly: removal from the
+ * Waiting attempts by rank, and within a rank in order of their calls' arrival. Attempts are linked directly: removal from the
  * middle takes constant time, and an empty list needs no memory.
  */
 final class Lanes {
 
-    /** The attempts of one level. */
+    /** The attempts of one rank. */
     final class Lane {
-        private final int level;
+        private final int rank;
         private @Nullable Lane lower;
         private @Nullable Attempt first;
         private @Nullable Attempt last;
 
-        private Lane(int level, @Nullable Lane lower) {
-            this.level = level;
+        private Lane(int rank, @Nullable Lane lower) {
+            this.rank = rank;
             this.lower = lower;
         }
 
@@ -58,9 +58,10 @@ final class Lanes {
     private @Nullable Lane top;
 
     /** Adds an attempt. Its place is searched from the front unless it is the newest, since all others return from the front. */
-    void add(Attempt attempt, int level) {
-        Lane lane = laneOf(level);
-        if (lane.last == null || (!attempt.isRepeat() && attempt.id == 0 && !isOlder(attempt, lane.last))) {
+    void add(Attempt attempt) {
+        Lane lane = laneOf(attempt.call().rank());
+        boolean isNew = !attempt.isRepeat() && attempt.id == 0;
+        if (lane.last == null || (isNew ? !isOlder(attempt, lane.last) : isOlder(lane.last, attempt))) {
             lane.insert(lane.last, attempt, null);
             return;
         }
@@ -71,38 +72,38 @@ final class Lanes {
         lane.insert(after == null ? lane.last : after.previous, attempt, after);
     }
 
-    /** The oldest attempt of the highest level. */
+    /** The oldest attempt of the highest rank. */
     @Nullable
     Attempt first() {
         return top == null ? null : top.first;
     }
 
-    /** The newest attempt of the highest level. */
+    /** The newest attempt of the highest rank. */
     @Nullable
     Attempt last() {
         return top == null ? null : top.last;
     }
 
-    /** The newest attempt of the lowest level, if that is below this one. Never a retry, whose call may have begun. */
+    /** The newest attempt of the lowest rank, if that is below this one. Never a retry, whose call may have begun. */
     @Nullable
-    Attempt lastBelow(int level) {
+    Attempt lastBelow(int rank) {
         Attempt found = null;
         for (Lane lane = top; lane != null; lane = lane.lower) {
-            if (lane.level < level && lane.last != null && !lane.last.call().isRepeated()) {
+            if (lane.rank < rank && lane.last != null && !lane.last.call().isRepeated()) {
                 found = lane.last;
             }
         }
         return found;
     }
 
-    private Lane laneOf(int level) {
-        if (top == null || top.level < level) {
-            top = new Lane(level, top);
+    private Lane laneOf(int rank) {
+        if (top == null || top.rank < rank) {
+            top = new Lane(rank, top);
         }
         Lane lane = top;
-        while (lane.level != level) {
-            if (lane.lower == null || lane.lower.level < level) {
-                lane.lower = new Lane(level, lane.lower);
+        while (lane.rank != rank) {
+            if (lane.lower == null || lane.lower.rank < rank) {
+                lane.lower = new Lane(rank, lane.lower);
             }
             lane = lane.lower;
         }

@@ -2,7 +2,7 @@ package io.swell.handle.routing;
 
 import io.swell.handle.routing.Attempt.Due;
 import io.swell.handle.routing.Attempt.Stage;
-import io.swell.handle.routing.ReplicaScore.Result;
+import io.swell.handle.routing.CallHistory.Result;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;
@@ -34,7 +34,10 @@ public final class OngoingRequests {
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, CallListener listener) {
         this.deployment = deployment;
         this.meter = meter;
-        this.attempts = new OpenAttempts(meter);
+        this.attempts = new OpenAttempts(meter, nanos -> {
+            running.history().times().slotUsed(nanos);
+            listener.slotUsed(nanos);
+        });
         this.listener = listener;
     }
 
@@ -133,7 +136,7 @@ public final class OngoingRequests {
             return;
         }
         RequestOutcome outcome = decoded.get();
-        running.record(attempt, outcome instanceof Failure ? Result.FAILED : Result.ANSWERED, nowNanos);
+        running.history().record(attempt, outcome instanceof Failure ? Result.FAILED : Result.ANSWERED, nowNanos);
         if (outcome instanceof Failure failure) {
             retryOrFail(attempt, failure, nowNanos);
         } else {
@@ -146,7 +149,7 @@ public final class OngoingRequests {
         if (attempt.stage == Stage.SENT) {
             RequestOutcome outcome = decoded.get();
             boolean failed = outcome instanceof Failure;
-            running.record(attempt, failed ? Result.FAILED : Result.ANSWERED, nowNanos);
+            running.history().record(attempt, failed ? Result.FAILED : Result.ANSWERED, nowNanos);
             attempts.keepSlot(attempt, failed ? Stage.ORPHANED : Stage.STREAMING, reminderNanos);
             decide(attempt, outcome, nowNanos);
         }
@@ -154,6 +157,7 @@ public final class OngoingRequests {
 
     /** The replica did not begin the attempt: it waits again, or ends if no caller waits for it. */
     void refused(Attempt attempt, long nowNanos) {
+        attempt.neverBegan = true;
         if (attempt.stage != Stage.SENT) {
             attempts.end(attempt, nowNanos);
             return;
@@ -181,11 +185,16 @@ public final class OngoingRequests {
         Call call = attempt.call();
         if (attempt.stage == Stage.WAITING) {
             String why = running.isEmpty() ? running.detail() : "";
+            if (attempt.isDeferred) {
+                running.history().overload().goesOn(nowNanos);
+                listener.happened(CallEvent.REFUSED_DEADLINE);
+                why = why.isEmpty() ? "the deployment is overloaded, and calls with more time left went first" : why;
+            }
             finish(attempt, new Expired(deployment, call.timeout(), false, why), nowNanos);
         } else if (attempt.takeBack()) {
             finish(attempt, new Expired(deployment, call.timeout(), false), nowNanos);
         } else {
-            running.record(attempt, Result.UNANSWERED, nowNanos);
+            running.history().record(attempt, Result.TIMED_OUT, nowNanos);
             attempts.keepSlot(attempt, Stage.ORPHANED, nowNanos);
             decide(attempt, new Expired(deployment, call.timeout(), true), nowNanos);
         }
@@ -205,6 +214,7 @@ public final class OngoingRequests {
 
     /** Ends an attempt that no replica has received. Its call fails unless it has another one. */
     void fail(Attempt attempt, Failure why, long nowNanos) {
+        attempt.neverBegan = true;
         if (attempt.call().openBeside(attempt).isEmpty()) {
             finish(attempt, why, nowNanos);
         } else {
@@ -269,7 +279,7 @@ public final class OngoingRequests {
                 continue;
             }
             if (loser.id < winner.id && !(outcome instanceof Cancelled)) {
-                running.record(loser, Result.UNANSWERED, nowNanos);
+                running.history().record(loser, Result.OVERTAKEN, nowNanos);
             }
             attempts.keepSlot(loser, Stage.ORPHANED, nowNanos);
         }

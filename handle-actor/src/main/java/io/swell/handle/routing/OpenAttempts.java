@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ final class OpenAttempts {
     private static final int TRIMMED_ABOVE = 64;
 
     private final LoadMeter meter;
+    private final LongConsumer slotUsed;
     private final CallQueue queue = new CallQueue();
     private final DueTimes dueTimes = new DueTimes();
     private Map<Long, Attempt> withSlots = new HashMap<>();
@@ -30,7 +32,9 @@ final class OpenAttempts {
     private int streaming;
     private int peak;
 
-    OpenAttempts(LoadMeter meter) {
+    /** @param slotUsed receives for how many nanoseconds each attempt has had its slot */
+    OpenAttempts(LoadMeter meter, LongConsumer slotUsed) {
+        this.slotUsed = slotUsed;
         this.meter = meter;
     }
 
@@ -64,6 +68,7 @@ final class OpenAttempts {
         attempt.id = ++lastId;
         attempt.replica = replica;
         attempt.sentNanos = nowNanos;
+        attempt.neverBegan = false;
         withSlots.put(attempt.id, attempt);
         meter.assigned(nowNanos, late);
     }
@@ -95,6 +100,9 @@ final class OpenAttempts {
             releaseSlot(attempt);
         } else {
             queue.remove(attempt);
+        }
+        if (hadSlot && !attempt.neverBegan) {
+            slotUsed.accept(nowNanos - attempt.sentNanos);
         }
         count(attempt.outcome, hadSlot, nowNanos);
         if (peak > TRIMMED_ABOVE && queue.size() + withSlots.size() == 0) {

@@ -2,85 +2,105 @@ package io.swell.handle.routing;
 
 import io.swell.handle.routing.ReplicaScore.Sample;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToIntFunction;
 
 /**
- * Finds replicas that do much worse than the median replica of their deployment. A fault that all of them share makes none an
- * outlier, and at most half are avoided at a time.
+ * Finds replicas that have far more failed or slow attempts than the median replica in the same period. A fault that all of
+ * them share makes none an outlier, and at most half are avoided at a time. One thread at a time.
+ *
+ * <p>Both the share and the number must stand out. Large requests spread evenly over the replicas, but small ones gather where
+ * a slot is free, so shares alone differ by chance.
  */
 final class Outliers {
 
-    /** Fewer failures, or a smaller share, may be bad requests that met one replica by chance. */
-    private static final int FEWEST_FAILURES = 5;
-
+    private static final int SMALLEST_SAMPLE = 10;
     private static final double SMALLEST_SHARE = 0.2;
-    private static final double TIMES_THE_MEDIAN = 3;
+    private static final int TIMES_THE_MEDIAN = 3;
+
+    /** By how many standard deviations two counts must differ. Against none, that takes ten. */
+    private static final double DEVIATIONS = 3;
+
+    /** A period ends when each replica has enough attempts to show the smallest share, or when it is this old. */
+    private static final int FULL_SAMPLE = 50;
+
+    private static final long LONGEST_PERIOD_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** A smaller difference may be that between a replica in this process and one behind the network. */
     private static final long NOTICEABLE_NANOS = Duration.ofMillis(10).toNanos();
 
-    private Outliers() {}
+    private long periodBeganNanos;
+    private boolean hasBegun;
 
-    /** Judges each replica that has a new sample, and reports those that are avoided from now on. */
-    static void review(List<ReplicaLoad> replicas, long nowNanos, Consumer<CallEvent> events) {
-        List<ReplicaScore> scores = replicas.stream().map(ReplicaLoad::score).toList();
-        Map<ReplicaScore, Sample> fresh = new LinkedHashMap<>();
-        scores.forEach(score -> fresh.computeIfAbsent(score, ReplicaScore::takeSample));
-        if (fresh.isEmpty()) {
-            return;
+    /** Whether an answer counts as slow, given the median of the deployment; 0 if that is not known. */
+    static boolean isSlow(long tookNanos, long medianNanos) {
+        return medianNanos > 0 && tookNanos > TIMES_THE_MEDIAN * medianNanos + NOTICEABLE_NANOS;
+    }
+
+    /** Judges the replicas, and reports those that are avoided from now on. */
+    void review(List<ReplicaLoad> replicas, long nowNanos, Consumer<CallEvent> events) {
+        if (!hasBegun) {
+            hasBegun = true;
+            periodBeganNanos = nowNanos;
         }
-        Norm norm = Norm.of(
-                scores.stream().flatMap(score -> score.latest().stream()).toList());
+        List<ReplicaScore> scores = replicas.stream().map(ReplicaLoad::score).toList();
+        List<ReplicaScore> judged = scores.stream()
+                .filter(score -> !score.isAvoided(nowNanos) && score.sample().attempts() >= SMALLEST_SAMPLE)
+                .toList();
         long avoided =
                 scores.stream().filter(score -> score.isAvoided(nowNanos)).count();
-        for (Map.Entry<ReplicaScore, Sample> entry : fresh.entrySet()) {
-            ReplicaScore score = entry.getKey();
-            CallEvent verdict = norm.judge(entry.getValue());
-            if (verdict == null) {
-                score.didWell();
-            } else if (!score.isAvoided(nowNanos) && avoided < scores.size() / 2) {
-                score.avoid(verdict, nowNanos);
-                avoided++;
+        boolean endsPeriod = nowNanos - periodBeganNanos >= LONGEST_PERIOD_NANOS
+                || scores.stream()
+                        .allMatch(score ->
+                                score.isAvoided(nowNanos) || score.sample().attempts() >= FULL_SAMPLE);
+        List<Sample> samples = judged.stream().map(ReplicaScore::sample).toList();
+        Norm failures = Norm.of(samples, Sample::failed);
+        // Failures are often quick, and a replica that has only those says nothing about the time of an answer.
+        Norm slowness = Norm.of(
+                samples.stream().filter(it -> 2 * it.failed() < it.attempts()).toList(), Sample::slow);
+        for (int i = 0; i < judged.size(); i++) {
+            boolean fails = failures.isExceededBy(samples.get(i));
+            if (!fails && !slowness.isExceededBy(samples.get(i))) {
+                if (samples.get(i).attempts() >= FULL_SAMPLE) {
+                    judged.get(i).didWell();
+                }
+            } else if (avoided < scores.size() / 2) {
+                CallEvent verdict = fails ? CallEvent.OUTLIER_FAILING : CallEvent.OUTLIER_SLOW;
+                judged.get(i).avoid(verdict, nowNanos);
                 events.accept(verdict);
+                avoided++;
+                endsPeriod = true;
             }
+        }
+        if (endsPeriod) {
+            scores.forEach(ReplicaScore::beginSample);
+            periodBeganNanos = nowNanos;
         }
     }
 
-    private record Norm(double failedShare, double unansweredShare, double typicalNanos) {
+    /** Number and share of bad attempts at the median replica. */
+    private record Norm(ToIntFunction<Sample> bad, double count, double share) {
 
-        static Norm of(List<Sample> samples) {
-            // Failures are often quick, and would make the replicas that work look slow.
-            List<Sample> working = samples.stream()
-                    .filter(sample -> sample.failedShare() < SMALLEST_SHARE)
-                    .toList();
+        static Norm of(List<Sample> samples, ToIntFunction<Sample> bad) {
             return new Norm(
-                    median(samples, Sample::failedShare),
-                    median(samples, Sample::unansweredShare),
-                    median(working.isEmpty() ? samples : working, Sample::typicalNanos));
+                    bad,
+                    median(samples, bad::applyAsInt),
+                    median(samples, sample -> (double) bad.applyAsInt(sample) / sample.attempts()));
         }
 
-        @Nullable
-        CallEvent judge(Sample sample) {
-            if (standsOut(sample.failed(), sample.failedShare(), failedShare)) {
-                return CallEvent.OUTLIER_FAILING;
-            }
-            boolean isSlow = sample.typicalNanos() > TIMES_THE_MEDIAN * typicalNanos + NOTICEABLE_NANOS
-                    || standsOut(sample.unanswered(), sample.unansweredShare(), unansweredShare);
-            return isSlow ? CallEvent.OUTLIER_SLOW : null;
+        boolean isExceededBy(Sample sample) {
+            double own = bad.applyAsInt(sample);
+            return own / sample.attempts() >= Math.max(SMALLEST_SHARE, TIMES_THE_MEDIAN * share)
+                    && own - count > DEVIATIONS * Math.sqrt(own + count);
         }
 
-        private static boolean standsOut(int count, double share, double usualShare) {
-            return count >= FEWEST_FAILURES && share >= SMALLEST_SHARE && share > TIMES_THE_MEDIAN * usualShare;
-        }
-
-        /** The lower one, so that of two replicas the better one is the norm. */
+        /** The lower one, so that of two replicas the better one is the norm. Nothing exceeds that of no replica. */
         private static double median(List<Sample> samples, ToDoubleFunction<Sample> figure) {
-            return samples.stream().mapToDouble(figure).sorted().toArray()[(samples.size() - 1) / 2];
+            return samples.isEmpty()
+                    ? Double.POSITIVE_INFINITY
+                    : samples.stream().mapToDouble(figure).sorted().toArray()[(samples.size() - 1) / 2];
         }
     }
 }

@@ -33,6 +33,7 @@ public final class ReplicaLoad {
     private volatile boolean listed = true;
     private volatile boolean paused;
     private volatile long pauseEndNanos;
+    private volatile int knownRank;
     /** Slots that the replica reserved for this process; usable during a pause. */
     private volatile int offered;
 
@@ -62,7 +63,17 @@ public final class ReplicaLoad {
 
     /** Whether a request may be sent now, with at most {@code max} of this process at once. */
     public boolean hasRoom(int max, long nowNanos) {
-        return couldHaveRoom(max) && !isPaused(nowNanos) && connectionHasRoom.getAsBoolean();
+        return hasRoom(max, Integer.MIN_VALUE, nowNanos);
+    }
+
+    /** The same for a request of this rank. It is sent during a pause if the replica knows only of lower ones. */
+    boolean hasRoom(int max, int rank, long nowNanos) {
+        return couldHaveRoom(max) && (!isPaused(nowNanos) || rank > knownRank) && connectionHasRoom.getAsBoolean();
+    }
+
+    /** Sets the rank with which this process waits at the replica. Too low a one only costs another refusal. */
+    void waitsWith(int rank) {
+        knownRank = rank;
     }
 
     /** The same for a request that may use spare slots. It does not wait for an offer, since all slots may wait for it. */

@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.routing.RunningReplicas.Tried;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -32,6 +33,9 @@ final class ReplicaPicker {
     private final RandomGenerator random;
     private final int max;
 
+    /** The replica that all {@linkplain RetryPolicy#isSuspect suspect} calls leave alone; null for other calls. */
+    private final @Nullable ReplicaLoad spared;
+
     private ReplicaPicker(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
         this.running = running;
         this.call = call;
@@ -40,6 +44,11 @@ final class ReplicaPicker {
         this.max = (int) Math.min(
                 Integer.MAX_VALUE,
                 (long) running.limits().maxOngoingRequests() + call.chain().spareSlots());
+        this.spared = RetryPolicy.isSuspect(call)
+                ? running.workingFor(call, nowNanos)
+                        .min(Comparator.comparing(replica -> replica.replica().toString()))
+                        .orElse(null)
+                : null;
     }
 
     /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
@@ -67,8 +76,8 @@ final class ReplicaPicker {
     }
 
     /**
-     * A slow outlier is better than waiting. A failing one would empty the queue with its failures, so it is only used if there
-     * is no other replica to wait for.
+     * An outlier is better than waiting. A broken one would empty the queue with its failures, so it only gets a probe now and
+     * then, unless there is no other replica to wait for.
      */
     private @Nullable ReplicaLoad soundOrOutlier() {
         ReplicaLoad sound = reserve(
@@ -76,19 +85,27 @@ final class ReplicaPicker {
         if (sound != null) {
             return sound;
         }
-        Predicate<ReplicaLoad> works = replica -> !replica.score().isFailing(nowNanos);
-        boolean canWait =
-                running.replicas().stream().anyMatch(works.and(replica -> replica.isUsable() && mayUse(replica)));
-        return reserve(running.replicas(), canWait ? works.and(this::fits) : this::fits);
+        boolean canWait = running.workingFor(call, nowNanos).findAny().isPresent();
+        ReplicaLoad outlier = reserve(
+                running.replicas(),
+                replica -> fits(replica)
+                        && (!canWait
+                                || !replica.score().isBroken(nowNanos)
+                                || replica.score().isProbeDue(nowNanos)));
+        if (outlier != null) {
+            outlier.score().probed(nowNanos);
+        }
+        return outlier;
     }
 
     private boolean mayUse(ReplicaLoad replica) {
-        return !call.hasTried(replica);
+        return replica != spared && !call.hasTried(replica);
     }
 
     private boolean fits(ReplicaLoad replica) {
-        boolean hasRoom =
-                call.chain().spareSlots() == 0 ? replica.hasRoom(max, nowNanos) : replica.hasSpareRoom(max, nowNanos);
+        boolean hasRoom = call.chain().spareSlots() == 0
+                ? replica.hasRoom(max, call.rank(), nowNanos)
+                : replica.hasSpareRoom(max, nowNanos);
         return hasRoom && mayUse(replica);
     }
 

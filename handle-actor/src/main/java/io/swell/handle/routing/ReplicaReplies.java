@@ -43,6 +43,10 @@ public final class ReplicaReplies {
             return false;
         }
         notePlace(attempt, reply.inLine(), now);
+        if (reply.errorType().equals(HandlerFailed.REPLICA_STOPPED)) {
+            attempt.replica().drains(); // before the controller says so
+            attempt.call().sawCrash |= reply.crashed();
+        }
         ongoing.answered(attempt, () -> new HandlerFailed(ongoing.deployment, reply.errorType(), reply.message()), now);
         dispatcher.slotFreed(now);
         return true;
@@ -53,19 +57,13 @@ public final class ReplicaReplies {
         if (attempt == null) {
             return false;
         }
-        ReplicaLoad replica = attempt.replica();
-        if (attempt.call().chain().spareSlots() > 0) {
-            replica.refusedSpare(now);
-        }
         if (reply.draining()) {
-            replica.drains();
+            attempt.replica().drains();
         } else if (reply.inLine()) {
-            replica.leaveLine(); // may use an offer that was missed
-            replica.standInLine(now, longestPause());
-        } else {
-            replica.refused(now, Nanos.of(dispatcher.settings.refusalBackoffMin()), longestPause());
+            attempt.replica().leaveLine(); // may use an offer that was missed
+            attempt.replica().standInLine(now, longestPause());
         }
-        ongoing.refused(attempt, now);
+        dispatcher.tryLater(attempt, now);
         ongoing.replicas()
                 .whyNotRunning()
                 .ifPresent(why -> ongoing.failWaiting(new RequestOutcome.NotRunning(ongoing.deployment, why), now));
@@ -86,6 +84,9 @@ public final class ReplicaReplies {
 
     private void notePlace(Attempt answered, boolean inLine, long now) {
         if (inLine) {
+            if (!answered.replica().isPaused(now)) {
+                answered.replica().waitsWith(answered.call().rank());
+            }
             answered.replica().standInLine(now, longestPause());
         } else {
             answered.replica().leaveLine();

@@ -1,77 +1,76 @@
 package io.swell.handle.routing;
 
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How the latest requests of this process to one replica have ended, and whether it is avoided for that. Thread-safe. */
+/** How the latest attempts of this process at one replica have ended, and whether it is avoided for that. Thread-safe. */
 final class ReplicaScore {
 
-    /** How an attempt ended at its replica. */
-    enum Result {
-        ANSWERED,
-        FAILED,
-        /** It timed out, or a later attempt was answered first. */
-        UNANSWERED
-    }
+    /** Attempts in the present period of {@link Outliers}, and how many of them failed or were slow. */
+    record Sample(int attempts, int failed, int slow) {}
 
-    /**
-     * The results of consecutive requests.
-     *
-     * @param typicalNanos geometric mean, which a single long request hardly changes
-     */
-    record Sample(int requests, int failed, int unanswered, double typicalNanos) {
-
-        double failedShare() {
-            return (double) failed / requests;
-        }
-
-        double unansweredShare() {
-            return (double) unanswered / requests;
-        }
-    }
-
-    private static final int SMALLEST_SAMPLE = 10;
     private static final long FIRST_PENALTY_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long LONGEST_PENALTY_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private int requests;
+    /** A failing outlier that has failed this often since its last answer gets one call in each probe interval. */
+    private static final int FAILURES_IN_A_ROW = 5;
+
+    private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private int attempts;
     private int failed;
-    private int unanswered;
-    private double logNanos;
-    private @Nullable Sample latest;
+    private int slow;
+    private long answers;
+    private long answersElsewhere;
+    private int failuresInARow;
+    private long probedNanos;
     private long penaltyNanos;
     private volatile long penaltyEndNanos;
     private volatile @Nullable CallEvent verdict;
 
-    synchronized void add(Result result, long tookNanos) {
-        requests++;
-        failed += result == Result.FAILED ? 1 : 0;
-        unanswered += result == Result.UNANSWERED ? 1 : 0;
-        logNanos += Math.log((double) Math.max(1, tookNanos));
+    synchronized void answered(boolean wasSlow) {
+        attempts++;
+        slow += wasSlow ? 1 : 0;
+        answers++;
+        failuresInARow = 0;
     }
 
-    /** Ends the present sample and returns it; null if it is too small yet. */
-    synchronized @Nullable Sample takeSample() {
-        if (requests < SMALLEST_SAMPLE) {
-            return null;
+    /** The attempt timed out, or a later one was answered first. */
+    synchronized void unanswered() {
+        attempts++;
+        slow++;
+    }
+
+    /**
+     * A failure only counts if another replica has answered since the last one. Invalid requests fail at once, so a series of
+     * them goes to the one replica that is least loaded, and says nothing about it.
+     *
+     * @param allAnswers of all replicas of the deployment so far
+     */
+    synchronized void failed(long allAnswers) {
+        if (allAnswers - answers > answersElsewhere) {
+            answersElsewhere = allAnswers - answers;
+            attempts++;
+            failed++;
+            failuresInARow++;
         }
-        latest = new Sample(requests, failed, unanswered, Math.exp(logNanos / requests));
-        requests = 0;
-        failed = 0;
-        unanswered = 0;
-        logNanos = 0;
-        return latest;
     }
 
-    synchronized Optional<Sample> latest() {
-        return Optional.ofNullable(latest);
+    synchronized Sample sample() {
+        return new Sample(attempts, failed, slow);
+    }
+
+    synchronized void beginSample() {
+        attempts = 0;
+        failed = 0;
+        slow = 0;
     }
 
     /** Avoids the replica, twice as long as the last time unless it has done well since. */
     synchronized void avoid(CallEvent why, long nowNanos) {
         penaltyNanos = verdict == null ? FIRST_PENALTY_NANOS : Math.min(LONGEST_PENALTY_NANOS, 2 * penaltyNanos);
         penaltyEndNanos = nowNanos + penaltyNanos;
+        probedNanos = nowNanos;
         verdict = why;
     }
 
@@ -83,7 +82,17 @@ final class ReplicaScore {
         return verdict != null && nowNanos - penaltyEndNanos < 0;
     }
 
-    boolean isFailing(long nowNanos) {
-        return verdict == CallEvent.OUTLIER_FAILING && isAvoided(nowNanos);
+    /** Whether it is avoided and answers nothing at present. */
+    synchronized boolean isBroken(long nowNanos) {
+        return verdict == CallEvent.OUTLIER_FAILING && failuresInARow >= FAILURES_IN_A_ROW && isAvoided(nowNanos);
+    }
+
+    /** Whether a broken replica should get a call, to see whether it works again. */
+    synchronized boolean isProbeDue(long nowNanos) {
+        return nowNanos - probedNanos >= PROBE_INTERVAL_NANOS;
+    }
+
+    synchronized void probed(long nowNanos) {
+        probedNanos = nowNanos;
     }
 }

@@ -8,7 +8,8 @@ import java.util.Optional;
 public interface ReplicaSender {
 
     /**
-     * Sends an attempt to its replica, or returns why it cannot be sent.
+     * Sends an attempt to its replica, or returns why it cannot be sent. After a {@link RequestOutcome.Rejected} it is
+     * tried again later.
      *
      * @param waitedNanos decides its place among the requests of other processes
      * @param nextWaitedNanos the same for the next request of this process; 0 if none waits

@@ -8,6 +8,7 @@ import io.swell.handle.routing.ReplicaPicker.WaitFor;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ public final class RequestDispatcher {
     final OngoingRequests ongoing;
     final HandleSettings settings;
     private final CallQueue queue;
-    private final Admission admission;
+    private final WaitingMemory memory;
     private final ReplicaSender sender;
     private final RandomGenerator random;
     private final WaitingLine.Waiter turn;
@@ -33,14 +34,14 @@ public final class RequestDispatcher {
     public RequestDispatcher(
             OngoingRequests ongoing,
             HandleSettings settings,
-            Admission admission,
+            WaitingMemory memory,
             ReplicaSender sender,
             RandomGenerator random,
             WaitingLine.Waiter turn) {
         this.ongoing = ongoing;
         this.settings = settings;
         this.queue = ongoing.attempts.queue();
-        this.admission = admission;
+        this.memory = memory;
         this.sender = sender;
         this.random = random;
         this.turn = turn;
@@ -56,10 +57,13 @@ public final class RequestDispatcher {
         ReplicaLoad free = call.timeoutNanos() == 0 ? null : unwantedSlot(call, now);
         if (free != null) {
             send(ongoing.accept(call, now), free, now);
+            if (queue.size() > 0) {
+                dispatch(now); // it could not be sent yet
+            }
             return;
         }
-        boolean isFirst = call.rank() > highestRank() || queue.hasOnlyParked();
-        if (admission.admit(call, ongoing, now) && isFirst) {
+        Attempt before = queue.next();
+        if (Admission.admit(call, ongoing, memory, now) && queue.next() != before) {
             dispatch(now);
         }
     }
@@ -82,17 +86,28 @@ public final class RequestDispatcher {
         nextTry = OptionalLong.empty();
         RunningReplicas replicas = ongoing.replicas();
         WaitingLine line = replicas.line();
-        while (queue.size() > 0 && !replicas.isEmpty()) {
-            if (line.isTurnOf(turn) && sendOrParkNext(now)) {
-                line.passOn(turn, highestRank());
+        // It stands in line even without replicas, so that the order holds when the first one has started.
+        while (queue.size() > 0 && replicas.isOfDeployment()) {
+            queue.defer(
+                    settings.reorderUnderOverload()
+                            ? replicas.history().overload().neededNanos(now)
+                            : 0,
+                    now);
+            if (line.hasOthers(turn)) {
+                joinLine(); // its first attempt may be another one by now
+            }
+            if (line.isTurnOf(turn) && !replicas.isEmpty() && sendOrParkNext(now)) {
+                Attempt first = queue.first();
+                if (first != null) {
+                    line.passOn(turn, first.level(), first.call().arrivedNanos());
+                }
             } else if (queue.hasOnlyParked() && line.isTurnOf(turn) && replicas.hasRoom(now)) {
                 // The free slot is of no use here, so the turn goes to the next handle.
                 nextTry = replicas.nextTry(queue.parked(), now);
                 break;
-            } else if (!line.join(turn, highestRank())) {
+            } else if (!joinLine()) {
                 // It was in the line while it checked: slots released from here on wake the first handle.
-                Attempt first = queue.first();
-                nextTry = first != null && line.isTurnOf(turn) ? replicas.nextTry(first.call(), now) : nextTry;
+                nextTry = line.isTurnOf(turn) ? replicas.nextTry(first().call(), now) : nextTry;
                 return;
             }
         }
@@ -128,6 +143,17 @@ public final class RequestDispatcher {
         }
     }
 
+    /** The replica or its connection had no room: the attempt waits again, and the replica gets none for a while. */
+    void tryLater(Attempt attempt, long now) {
+        ReplicaLoad replica = attempt.replica();
+        replica.refused(now, Nanos.of(settings.refusalBackoffMin()), Nanos.of(settings.refusalBackoffMax()));
+        replica.waitsWith(attempt.call().rank());
+        if (attempt.call().chain().spareSlots() > 0) {
+            replica.refusedSpare(now);
+        }
+        ongoing.refused(attempt, now);
+    }
+
     /** A slot was released here: wakes the first handle of the line, then tries to send attempts. */
     void slotFreed(long now) {
         line().slotFreed(turn);
@@ -136,23 +162,12 @@ public final class RequestDispatcher {
 
     /** False if no attempt has left the front of the queue. */
     private boolean sendOrParkNext(long now) {
-        ResponseTimes times = ongoing.replicas().history().times();
-        Attempt next = queue.next(times.medianNanos(), now);
+        Attempt next = queue.next();
         if (sendParked(next == null ? Integer.MIN_VALUE : next.call().rank(), now)) {
             return true;
         }
         if (next == null) {
             return false;
-        }
-        long needed = times.fastNanos();
-        if (next.call().remainingNanos(now) < needed && next.call().timeoutNanos() > needed) {
-            String why = "too little time is left for an answer, which takes " + needed / 1_000_000 + " ms or more";
-            ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
-            ongoing.fail(
-                    next,
-                    new RequestOutcome.Expired(ongoing.deployment, next.call().timeout(), false, why),
-                    now);
-            return true;
         }
         Pick pick = pick(next.call(), now);
         if (pick instanceof Slot slot) {
@@ -189,33 +204,36 @@ public final class RequestDispatcher {
 
     private void send(Attempt attempt, ReplicaLoad replica, long now) {
         ongoing.assign(attempt, replica, now);
-        long waited = attempt.call().ageNanos(now);
-        long nextWaited = nextWaitedNanos(waited, now);
+        long waited = seniority(attempt, now);
+        Attempt next = queue.first();
+        // It is not known for other handles, but calls in one line have waited about as long.
+        long nextWaited =
+                next != null ? Math.max(1, seniority(next, now)) : line().hasOthers(turn) ? Math.max(1, waited) : 0;
         if (nextWaited == 0) {
             replica.leaveLine();
+        } else {
+            replica.waitsWith(attempt.call().rank());
         }
-        // A call that is served before older ones takes their place in the replica's line of processes.
-        sender.execute(attempt, Math.max(waited, nextWaited), nextWaited).ifPresent(why -> {
+        sender.execute(attempt, waited, nextWaited).ifPresent(why -> {
             if (why instanceof RequestOutcome.Rejected) {
-                ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
+                tryLater(attempt, now);
+            } else {
+                ongoing.fail(attempt, why, now);
             }
-            ongoing.fail(attempt, why, now);
             line().slotFreed(turn);
         });
     }
 
-    /** Not known for other handles; calls in one line have waited about as long. */
-    private long nextWaitedNanos(long waitedNanos, long now) {
-        Attempt next = queue.first();
-        if (next != null) {
-            return Math.max(1, next.call().ageNanos(now));
-        }
-        return line().hasOthers(turn) ? Math.max(1, waitedNanos) : 0;
+    /** How long the attempt counts as having waited, beside those of other processes. */
+    private static long seniority(Attempt attempt, long now) {
+        return attempt.isDeferred ? 0 : attempt.call().ageNanos(now);
     }
 
     private void hedge(Attempt slow, long now) {
         ongoing.attempts.schedule(slow, Due.DEADLINE, slow.call().deadlineNanos());
-        ReplicaLoad free = unwantedSlot(slow.call(), now);
+        ReplicaLoad free = RetryPolicy.hasRoomForHedge(slow.call(), ongoing.replicas(), now)
+                ? unwantedSlot(slow.call(), now)
+                : null;
         if (free == null) {
             return;
         }
@@ -245,9 +263,13 @@ public final class RequestDispatcher {
         }
     }
 
-    private int highestRank() {
-        Attempt first = queue.first();
-        return first == null ? Integer.MIN_VALUE : first.call().rank();
+    private boolean joinLine() {
+        Attempt first = first();
+        return line().join(turn, first.level(), first.call().arrivedNanos());
+    }
+
+    private Attempt first() {
+        return Objects.requireNonNull(queue.first());
     }
 
     private WaitingLine line() {

@@ -1,81 +1,136 @@
 package io.swell.handle.routing;
 
+import io.swell.shared.load.WaitHistogram;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.stream.IntStream;
 
 /**
- * How long replicas have recently taken to answer, without the wait for a slot: a histogram with four buckets per doubling.
- * Percentiles are as of the last {@link #review}, and 0 until enough is known. Thread-safe.
+ * How long the replicas have recently taken, without the wait for a slot. The time to the answer and the time in a slot differ
+ * for streams and for callers that gave up. Figures are as of the last {@link #review}, and 0 while too little is known.
+ * Percentiles are rounded up to the buckets of {@link WaitHistogram}. Thread-safe.
  */
 final class ResponseTimes {
 
     /** Fewer answers have no 95th percentile. */
     private static final int FEWEST = 20;
 
-    /** Above this many answers each review halves the counts, so that older answers fade. */
+    /** Counts are halved above this many, and after each {@link #HALF_LIFE_NANOS}. */
     private static final int REMEMBERED = 400;
 
-    /** The buckets reach from 2^16 ns (66 µs) to 2^42 ns (73 min). */
-    private static final int FIRST_EXPONENT = 16;
+    private static final long HALF_LIFE_NANOS = Duration.ofMinutes(2).toNanos();
 
-    private static final int BUCKETS = 4 * 26;
+    private final int[] recent = new int[WaitHistogram.BUCKETS];
 
-    private final AtomicIntegerArray counts = new AtomicIntegerArray(BUCKETS);
-    private volatile long fastNanos;
+    /** The answers since {@link #slowNanos} last had enough of them. */
+    private final int[] latest = new int[WaitHistogram.BUCKETS];
+
+    private double slotsUsed;
+    private double slotNanos;
+    private long answers;
+    private long answeredNanos;
+    private long halvedNanos;
+
     private volatile long medianNanos;
+    private volatile long slowNanos;
     private volatile long hedgeNanos;
+    private volatile long meanSlotNanos;
 
-    void add(long nanos) {
-        long time = Math.max(nanos, 1L << FIRST_EXPONENT);
-        int exponent = 63 - Long.numberOfLeadingZeros(time);
-        int quarter = (int) (time >> (exponent - 2)) & 3;
-        counts.incrementAndGet(Math.min(BUCKETS - 1, 4 * (exponent - FIRST_EXPONENT) + quarter));
+    synchronized void answered(long tookNanos, long nowNanos) {
+        int bucket = WaitHistogram.bucket(tookNanos);
+        recent[bucket]++;
+        latest[bucket]++;
+        answers++;
+        answeredNanos = nowNanos;
     }
 
-    /** Nine of ten answers take at least this long. */
-    long fastNanos() {
-        return fastNanos;
+    /** A hedge was answered first. Without these attempts, the percentile would fall with each hedge. */
+    synchronized void overtaken(long afterNanos) {
+        recent[WaitHistogram.bucket(afterNanos)]++;
+    }
+
+    synchronized void slotUsed(long forNanos) {
+        slotsUsed++;
+        slotNanos += (double) forNanos;
+    }
+
+    /** All answers so far. */
+    synchronized long answers() {
+        return answers;
     }
 
     long medianNanos() {
         return medianNanos;
     }
 
-    /** Rounded up, so that no more requests exceed it than the percentile allows; 0 for no hedging. */
+    /** The 95th percentile of the latest answers only, so that it follows a change within seconds. */
+    long slowNanos() {
+        return slowNanos;
+    }
+
+    /** 0 for no hedging. */
     long hedgeNanos() {
         return hedgeNanos;
     }
 
-    /** Computes the percentiles. One thread at a time. */
-    void review(OptionalInt hedgePercentile) {
-        int[] seen = IntStream.range(0, BUCKETS).map(counts::get).toArray();
-        long total = Arrays.stream(seen).sum();
-        if (total < FEWEST) {
-            return;
-        }
-        fastNanos = startOf(bucketOf(seen, total * 0.1));
-        medianNanos = startOf(bucketOf(seen, total * 0.5) + 1);
-        hedgeNanos =
-                hedgePercentile.isEmpty() ? 0 : startOf(bucketOf(seen, total * hedgePercentile.getAsInt() / 100.0) + 1);
-        if (total > REMEMBERED) {
-            for (int bucket = 0; bucket < BUCKETS; bucket++) {
-                counts.addAndGet(bucket, -(seen[bucket] + 1) / 2);
-            }
+    long meanSlotNanos() {
+        return meanSlotNanos;
+    }
+
+    /** Forgets {@link #slowNanos} if nothing has been answered since that time: it no longer describes the replicas. */
+    synchronized void doubtUnlessAnsweredSince(long sinceNanos) {
+        if (answeredNanos - sinceNanos < 0) {
+            Arrays.fill(latest, 0);
+            slowNanos = 0;
         }
     }
 
-    private static int bucketOf(int[] seen, double position) {
+    /** Forgets all, since the replicas are others now. */
+    synchronized void forget() {
+        Arrays.fill(recent, 0);
+        Arrays.fill(latest, 0);
+        slotsUsed = 0;
+        slotNanos = 0;
+        slowNanos = 0;
+    }
+
+    synchronized void review(OptionalInt hedgePercentile, long nowNanos) {
+        long halfLives = meanSlotNanos == 0 ? 0 : (nowNanos - halvedNanos) / HALF_LIFE_NANOS;
+        if (halfLives > 0 || meanSlotNanos == 0) {
+            halve((int) Math.min(halfLives, Integer.SIZE - 1), nowNanos);
+        }
+        long count = sum(recent);
+        medianNanos = count < FEWEST ? 0 : percentile(recent, 50);
+        hedgeNanos = count < FEWEST || hedgePercentile.isEmpty() ? 0 : percentile(recent, hedgePercentile.getAsInt());
+        meanSlotNanos = slotsUsed < 1 ? 0 : Math.max(1, Math.round(slotNanos / slotsUsed));
+        if (count > REMEMBERED || slotsUsed > REMEMBERED) {
+            halve(1, nowNanos);
+        }
+        if (sum(latest) >= FEWEST) {
+            slowNanos = percentile(latest, 95);
+            Arrays.fill(latest, 0);
+        } else if (sum(latest) > 0) {
+            slowNanos = Math.max(slowNanos, percentile(latest, 95));
+        }
+    }
+
+    private void halve(int times, long nowNanos) {
+        Arrays.setAll(recent, bucket -> recent[bucket] >> times);
+        slotsUsed = Math.scalb(slotsUsed, -times);
+        slotNanos = Math.scalb(slotNanos, -times);
+        halvedNanos = nowNanos;
+    }
+
+    private static long percentile(int[] counts, int percent) {
+        long rest = sum(counts) * percent / 100;
         int bucket = 0;
-        long upToHere = seen[0];
-        while (upToHere < position) {
-            upToHere += seen[++bucket];
+        while (rest >= counts[bucket]) {
+            rest -= counts[bucket++];
         }
-        return bucket;
+        return bucket == counts.length - 1 ? Nanos.LONGEST / 4 : (long) (WaitHistogram.startMillis(bucket + 1) * 1e6);
     }
 
-    private static long startOf(int bucket) {
-        return (4L + bucket % 4) << (FIRST_EXPONENT - 2 + bucket / 4);
+    private static long sum(int[] counts) {
+        return Arrays.stream(counts).asLongStream().sum();
     }
 }

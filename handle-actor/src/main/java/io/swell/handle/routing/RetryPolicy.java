@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a call may have another attempt, apart from the {@link RetryBudget}. */
 final class RetryPolicy {
 
-    /** A request that ends its replica must not end all of them. */
     private static final int MOST_RUNS = 3;
 
     private RetryPolicy() {}
@@ -38,7 +37,28 @@ final class RetryPolicy {
         if (reason == CallEvent.RETRY_TRY_AGAIN) {
             return running.replicas().stream().anyMatch(replica -> replica.isUsable() && !call.hasTried(replica));
         }
-        return isIdempotent(call, running) && call.runs() < MOST_RUNS;
+        if (!isIdempotent(call, running) || call.runs() >= MOST_RUNS) {
+            return false;
+        }
+        boolean wouldBeSuspect = call.sawCrash || call.runs() + 1 == MOST_RUNS;
+        return !wouldBeSuspect || running.workingFor(call, nowNanos).findAny().isPresent();
+    }
+
+    /**
+     * Whether the call may be what ends its replicas: one failed while it had the call, or two were lost. It then leaves one
+     * working replica alone. The loss of one node is no such sign, so its calls may go to the last replica.
+     */
+    static boolean isSuspect(Call call) {
+        return call.isRepeated() && (call.sawCrash || call.runs() >= MOST_RUNS);
+    }
+
+    /** Whether a hedge would leave a free slot at a replica that has no attempt of the call. */
+    static boolean hasRoomForHedge(Call call, RunningReplicas running, long nowNanos) {
+        return running.workingFor(call, nowNanos)
+                .filter(replica -> replica.hasRoom(running.limits().maxOngoingRequests(), nowNanos))
+                .skip(1)
+                .findAny()
+                .isPresent();
     }
 
     /**

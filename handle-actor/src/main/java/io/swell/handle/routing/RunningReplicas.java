@@ -1,6 +1,5 @@
 package io.swell.handle.routing;
 
-import io.swell.handle.routing.ReplicaScore.Result;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
@@ -86,28 +85,17 @@ public record RunningReplicas(
         };
     }
 
-    /** Counts how an attempt ended at its replica: for a canary, the response times and outliers. */
-    void record(Attempt attempt, Result result, long nowNanos) {
-        long took = nowNanos - attempt.sentNanos;
-        attempt.replica().ended(result != Result.ANSWERED);
-        // Without the attempts that a hedge overtook, the percentile would fall with each hedge.
-        if (result == Result.ANSWERED
-                || (result == Result.UNANSWERED && attempt.call().isRepeated())) {
-            history.times().add(took);
-        }
-        if (avoidsOutliers()) {
-            attempt.replica().score().add(result, took);
-        }
-    }
-
     /** Whether a call that has waited so long counts as late. */
     public boolean isOverSlo(long waitedNanos) {
         return limits.sloWait().isPresent()
                 && waitedNanos > Nanos.of(limits.sloWait().get());
     }
 
-    boolean avoidsOutliers() {
-        return replicas.size() > 1 && limits.routing().avoidOutliers();
+    /** The replicas that would answer an attempt of this call when they have room. */
+    Stream<ReplicaLoad> workingFor(Call call, long nowNanos) {
+        return replicas.stream()
+                .filter(replica ->
+                        replica.isUsable() && !replica.score().isBroken(nowNanos) && !call.hasTried(replica));
     }
 
     /** Whether any replica would take an ordinary request now. */
@@ -117,11 +105,11 @@ public record RunningReplicas(
 
     /** How long the replicas need for so many requests, at least 1 ms; empty without replicas or response times. */
     Optional<Duration> timeFor(int requests) {
-        double responseNanos = (double) history.times().medianNanos();
+        double slotNanos = (double) history.times().meanSlotNanos();
         double slots = (double) replicas.size() * limits.maxOngoingRequests();
-        return responseNanos == 0 || slots == 0
+        return slotNanos == 0 || slots == 0
                 ? Optional.empty()
-                : Optional.of(Duration.ofMillis(Math.max(1, Math.round(requests * responseNanos / slots / 1e6))));
+                : Optional.of(Duration.ofMillis(Math.max(1, Math.round(requests * slotNanos / slots / 1e6))));
     }
 
     /** When to check again for a replica that takes this call; empty if only the end of another one makes room. */

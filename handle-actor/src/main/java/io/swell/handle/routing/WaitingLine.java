@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queue of handles of one process that wait for a slot of one deployment. Shared by handles on several threads.
  *
- * <p>Only the first handle is woken, whenever a slot may be free. It takes one slot, and then leaves or goes to the end
- * if it needs more; then the next one is woken. So every free slot is used, without polling, and every handle gets its
- * turn. Handles whose next request has a higher rank come first.
+ * <p>Handles are ordered by their next attempts: by {@linkplain Attempt#level level}, then by arrival. So the calls of all
+ * handles are served as if they were in one queue. Only the first handle is woken, whenever a slot may be free. It takes one
+ * slot, and then leaves or moves to the place of its next attempt. So every free slot is used, without polling.
  *
  * <p>A handle checks for free slots again after joining, since a slot released before has not woken it.
  */
@@ -24,10 +24,12 @@ public final class WaitingLine {
         void wake();
     }
 
-    private record Place(int rank, long number) {}
+    private record Place(int level, long arrivedNanos, long number) {}
 
-    private static final Comparator<Place> ORDER =
-            Comparator.comparingInt(Place::rank).reversed().thenComparingLong(Place::number);
+    private static final Comparator<Place> ORDER = Comparator.comparingInt(Place::level)
+            .reversed()
+            .thenComparing((one, other) -> Long.signum(one.arrivedNanos() - other.arrivedNanos()))
+            .thenComparingLong(Place::number);
 
     private final Map<Waiter, Place> places = new HashMap<>();
     private final NavigableMap<Place, Waiter> waiters = new TreeMap<>(ORDER);
@@ -60,15 +62,15 @@ public final class WaitingLine {
         }
     }
 
-    /** Joins behind the handles of this rank, unless it is among them, and returns whether it joined. */
-    public boolean join(Waiter waiter, int rank) {
+    /** Takes the place of an attempt with this level and arrival, and returns whether that is a new one. */
+    public boolean join(Waiter waiter, int level, long arrivedNanos) {
         Waiter woken;
         synchronized (this) {
             Place place = places.get(waiter);
-            if (place != null && place.rank() == rank) {
+            if (place != null && place.level() == level && place.arrivedNanos() == arrivedNanos) {
                 return false;
             }
-            woken = afterMoving(waiter, rank);
+            woken = afterMoving(waiter, level, arrivedNanos);
         }
         wake(woken);
         return true;
@@ -81,10 +83,10 @@ public final class WaitingLine {
         }
     }
 
-    /** Goes behind the handles of the rank of its next request, after it got a slot. No effect if it is not in the queue. */
-    public void passOn(Waiter waiter, int rank) {
+    /** Moves to the place of its next attempt, behind equal ones, after it got a slot. No effect if it is not first. */
+    public void passOn(Waiter waiter, int level, long arrivedNanos) {
         if (length > 0) {
-            wake(afterPassingOn(waiter, rank));
+            wake(afterPassingOn(waiter, level, arrivedNanos));
         }
     }
 
@@ -102,14 +104,14 @@ public final class WaitingLine {
         return wasHead ? newHead() : null;
     }
 
-    private synchronized @Nullable Waiter afterPassingOn(Waiter waiter, int rank) {
-        return head() == waiter ? afterMoving(waiter, rank) : null;
+    private synchronized @Nullable Waiter afterPassingOn(Waiter waiter, int level, long arrivedNanos) {
+        return head() == waiter ? afterMoving(waiter, level, arrivedNanos) : null;
     }
 
-    private @Nullable Waiter afterMoving(Waiter waiter, int rank) {
+    private @Nullable Waiter afterMoving(Waiter waiter, int level, long arrivedNanos) {
         boolean wasHead = head() == waiter;
         remove(waiter);
-        Place place = new Place(rank, ++lastNumber);
+        Place place = new Place(level, arrivedNanos, ++lastNumber);
         places.put(waiter, place);
         waiters.put(place, waiter);
         length = waiters.size();

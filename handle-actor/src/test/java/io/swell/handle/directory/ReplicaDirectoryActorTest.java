@@ -223,7 +223,7 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         Routes routes = table();
         TestProbe<String> wakes = kit.createTestProbe();
-        routes.replicas().line().join(() -> wakes.getRef().tell("wake"), 0);
+        routes.replicas().line().join(() -> wakes.getRef().tell("wake"), 0, 0);
         reach(NodeState.UNREACHABLE);
         wakes.expectNoMessage(Duration.ZERO);
         reach(NodeState.REACHABLE);

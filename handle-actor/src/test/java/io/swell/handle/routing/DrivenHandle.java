@@ -25,6 +25,7 @@ class DrivenHandle implements ReplicaSender, CallListener {
 
     final LoadMeter meter = new LoadMeter(0);
     final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, this);
+    final WaitingMemory memory = new WaitingMemory(Long.MAX_VALUE, request -> new WaitingMemory.Size(0, List.of()));
     final RequestDispatcher dispatcher;
     final ReplicaReplies replies;
     final List<Attempt> sent = new ArrayList<>();
@@ -32,11 +33,11 @@ class DrivenHandle implements ReplicaSender, CallListener {
     final List<CallEvent> events = new ArrayList<>();
 
     DrivenHandle() {
-        this(SETTINGS, new Admission(Long.MAX_VALUE));
+        this(SETTINGS);
     }
 
-    DrivenHandle(HandleSettings settings, Admission admission) {
-        dispatcher = new RequestDispatcher(ongoing, settings, admission, this, new SplittableRandom(1), this::woken);
+    DrivenHandle(HandleSettings settings) {
+        dispatcher = new RequestDispatcher(ongoing, settings, memory, this, new SplittableRandom(1), this::woken);
         replies = new ReplicaReplies(dispatcher);
     }
 

@@ -11,6 +11,7 @@ import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -100,6 +101,7 @@ class OngoingRequestsPropertyTest {
         LoadSnapshot end = meter.read(now * 1_000);
         assertThat(end.ongoing()).isZero();
         assertThat(ongoing.hasStreams()).isFalse();
+        assertThat(handle.memory.used()).isZero();
         assertThat(end.get(ARRIVALS)).isEqualTo(answersByRequest.size());
         assertThat(answersByRequest).allSatisfy(answers -> assertThat(answers).hasSize(1));
         assertThat(replicas)
@@ -201,6 +203,11 @@ class OngoingRequestsPropertyTest {
                 didNotRun(id);
                 handle.fail(id, HandlerFailed.TRY_AGAIN, now);
             }
+            case 2 ->
+                handle.replies.failed(
+                        new RequestFailed(
+                                id, chance.nextInt(20) == 0 ? HandlerFailed.REPLICA_STOPPED : "T", "m", false, true),
+                        now);
             default -> handle.complete(id, "done", false, now);
         }
     }

@@ -1,84 +1,147 @@
 package io.swell.handle.routing;
 
+import static io.swell.handle.routing.DrivenHandle.MILLI;
+import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.handle.routing.ReplicaScore.Result;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import io.swell.handle.routing.SimulatedCalls.Work;
+import io.swell.shared.protocol.RequestOutcome;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutliersTest {
 
-    private static final long SECOND = 1_000_000_000;
-    private static final int FAILS = 0;
+    private static final Work SOUND = new Work(100 * MILLI, false);
+    private static final Work FAILS = new Work(MILLI, true);
+    private static final Work SLOW = new Work(SECOND, false);
 
-    private final List<ReplicaLoad> replicas = Loads.replicas(3);
-    private final RunningReplicas table = Loads.table(1, replicas);
-    private final List<CallEvent> events = new ArrayList<>();
+    private final SimulatedCalls swell = new SimulatedCalls();
+    private int failed;
+    private int slow;
 
-    /** Each replica takes its time for ten requests, or fails them. */
-    private void serve(long now, int... millis) {
-        for (int i = 0; i < 30; i++) {
-            int time = millis[i % 3];
-            replicas.get(i % 3).score().add(time == FAILS ? Result.FAILED : Result.ANSWERED, time * 1_000_000L);
+    /** Makes calls at a steady rate, until all have ended. */
+    private void call(int perSecond, int seconds, IntFunction<Work> requests) {
+        failed = 0;
+        slow = 0;
+        for (int i = 0; i < perSecond * seconds; i++) {
+            Work work = requests.apply(i);
+            long due = swell.clock.now + i * SECOND / perSecond;
+            swell.clock.after(
+                    due - swell.clock.now,
+                    () -> swell.call(0, work, 0, 3 * SECOND, outcome -> {
+                        failed += outcome instanceof RequestOutcome.Failure ? 1 : 0;
+                        slow += swell.clock.now - due >= SECOND ? 1 : 0;
+                    }));
         }
-        table.history().reviewIfDue(table, now, events::add);
-    }
-
-    /** The replicas in the order in which they get requests, until none is chosen. */
-    private List<Integer> chosen(long now) {
-        List<ReplicaLoad> chosen = Stream.generate(() -> Loads.pick(table, now, new SplittableRandom(1)))
-                .limit(3)
-                .flatMap(Optional::stream)
-                .toList();
-        chosen.forEach(ReplicaLoad::release);
-        return chosen.stream().map(replicas::indexOf).toList();
+        swell.clock.run();
     }
 
     @Test
-    void aSlowReplicaIsTheLastChoice() {
-        serve(0, 500, 20, 30);
+    void aSlowReplicaGetsFewCalls() {
+        swell.run(4, 5);
+        swell.atReplica = (replica, work) -> replica == 0 ? SLOW : work;
+        call(50, 15, i -> SOUND);
+        call(50, 120, i -> SOUND);
 
-        assertThat(events).containsExactly(CallEvent.OUTLIER_SLOW);
-        assertThat(chosen(0)).hasSize(3).endsWith(0);
+        assertThat(swell.events).containsOnly(CallEvent.OUTLIER_SLOW);
+        assertThat(slow).as("of 6,000").isLessThan(50);
     }
 
     @Test
-    void aFailingReplicaGetsNoCallsForATimeThatDoubles() {
-        serve(0, FAILS, 20, 20);
-        assertThat(chosen(9 * SECOND)).containsOnly(1, 2);
-        assertThat(chosen(10 * SECOND)).contains(0);
+    void aSlowReplicaIsUsedWhenTheOthersAreFull() {
+        swell.run(2, 5);
+        swell.atReplica = (replica, work) -> replica == 0 ? SLOW : work;
+        call(54, 120, i -> SOUND);
 
-        serve(10 * SECOND, FAILS, 20, 20);
-        assertThat(chosen(29 * SECOND)).containsOnly(1, 2);
-        assertThat(chosen(30 * SECOND)).contains(0);
+        assertThat(swell.events).contains(CallEvent.OUTLIER_SLOW);
+        assertThat(failed).isZero();
     }
 
     @Test
-    void aFailingReplicaIsUsedIfNoOtherIsLeft() {
-        serve(0, FAILS, 20, 20);
-        replicas.get(1).drains();
-        replicas.get(2).setReachable(false);
+    void aBrokenReplicaDoesNotEmptyTheQueueAndIsAvoidedLongerEachTime() {
+        swell.run(3, 2);
+        swell.atReplica = (replica, work) -> replica == 0 ? FAILS : work;
+        call(40, 120, i -> SOUND);
 
-        assertThat(chosen(0)).containsExactly(0);
+        assertThat(swell.events).containsOnly(CallEvent.OUTLIER_FAILING).hasSize(4);
+        assertThat(failed).as("of 4,800").isLessThan(300);
     }
 
     @Test
-    void commonFaultsAndSmallDifferencesMakeNoOutlier() {
-        serve(0, FAILS, FAILS, FAILS);
-        serve(SECOND, FAILS, FAILS, 500);
-        serve(2 * SECOND, 1, 1, 8);
+    void aReplicaThatFailsHalfOfItsRequestsIsFound() {
+        SplittableRandom chance = new SplittableRandom(1);
+        swell.run(3, 5);
+        swell.atReplica = (replica, work) -> replica == 0 && chance.nextBoolean() ? FAILS : work;
+        call(10, 30, i -> SOUND);
 
-        assertThat(events).isEmpty();
+        assertThat(swell.events).containsOnly(CallEvent.OUTLIER_FAILING);
+    }
+
+    @Test
+    void aReplicaThatWorksAgainIsUsedBeforeCallsTimeOut() {
+        swell.run(2, 2);
+        swell.atReplica = (replica, work) -> replica == 0 ? FAILS : work;
+        call(15, 4, i -> SOUND);
+        assertThat(swell.events).containsExactly(CallEvent.OUTLIER_FAILING);
+
+        swell.atReplica = (replica, work) -> work;
+        call(36, 20, i -> SOUND);
+        assertThat(failed + slow).isZero();
+    }
+
+    @Test
+    void aBrokenReplicaIsUsedIfNoOtherIsLeft() {
+        swell.run(2, 2);
+        swell.atReplica = (replica, work) -> replica == 0 ? FAILS : work;
+        call(15, 4, i -> SOUND);
+        swell.replicas().get(1).drains();
+        call(15, 2, i -> SOUND);
+
+        assertThat(failed).isEqualTo(30);
+        assertThat(slow).as("none waited").isZero();
+    }
+
+    @Test
+    void aFaultThatAllShareMakesNoOutlier() {
+        swell.run(3, 5);
+        call(20, 30, i -> FAILS);
+        call(10, 30, i -> SLOW);
+
+        assertThat(swell.events).isEmpty();
     }
 
     @Test
     void atMostHalfAreAvoided() {
-        serve(0, FAILS, 500, 20);
+        swell.run(3, 5);
+        swell.atReplica = (replica, work) -> replica == 0 ? FAILS : replica == 1 ? SLOW : work;
+        call(50, 9, i -> SOUND);
 
-        assertThat(events).hasSize(1);
+        assertThat(swell.events).hasSize(1);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void invalidRequestsAndMixedSizesMakeNoOutlier(long seed) {
+        SplittableRandom chance = new SplittableRandom(seed);
+        swell.run(chance.nextInt(2, 6), 5);
+        double invalid = chance.nextDouble(0.3);
+        double large = chance.nextDouble(0.4);
+        call(15, 300, i -> chance.nextDouble() < invalid ? FAILS : chance.nextDouble() < large ? SLOW : SOUND);
+
+        assertThat(swell.events).isEmpty();
+    }
+
+    @Test
+    void aSeriesOfInvalidRequestsAtOneReplicaMakesNoOutlier() {
+        swell.run(2, 1);
+        call(14, 10, i -> SOUND);
+        swell.call(0, SLOW, 0, 3 * SECOND, outcome -> {});
+        call(200, 1, i -> FAILS);
+        call(14, 10, i -> SOUND);
+
+        assertThat(swell.events).isEmpty();
     }
 }

@@ -12,33 +12,58 @@ class ResponseTimesTest {
 
     private final ResponseTimes times = new ResponseTimes();
 
-    private void answer(LongStream millis) {
-        millis.forEach(time -> times.add(time * MILLI));
-        times.review(OptionalInt.of(95));
+    private void answer(LongStream millis, long now) {
+        millis.forEach(time -> {
+            times.answered(time * MILLI, now);
+            times.slotUsed(time * MILLI);
+        });
+        times.review(OptionalInt.of(95), now);
     }
 
     @Test
     void hasNoPercentilesOfAFewAnswers() {
-        answer(LongStream.of(0, 5, 1_000_000_000));
+        answer(LongStream.of(0, 5, 1_000_000_000), 0);
 
         assertThat(times.hedgeNanos()).isZero();
     }
 
     @Test
-    void roundsFastAnswersDownAndSlowOnesUp() {
-        answer(LongStream.rangeClosed(1, 1_000));
+    void roundsPercentilesUp() {
+        answer(LongStream.rangeClosed(1, 1_000), 0);
 
-        assertThat(times.fastNanos()).isBetween(80 * MILLI, 100 * MILLI);
+        assertThat(times.medianNanos()).isBetween(500 * MILLI, 625 * MILLI);
         assertThat(times.hedgeNanos()).isBetween(950 * MILLI, 1_188 * MILLI);
     }
 
     @Test
-    void oldAnswersFade() {
-        answer(LongStream.range(1_000, 2_000));
+    void oldAnswersFadeWithNewOnes() {
+        answer(LongStream.range(1_000, 2_000), 0);
+        answer(LongStream.generate(() -> 8).limit(20), 0);
+        assertThat(times.slowNanos()).isEqualTo(10 * MILLI);
         for (int i = 0; i < 5; i++) {
-            answer(LongStream.generate(() -> 8).limit(1_000));
+            answer(LongStream.generate(() -> 8).limit(1_000), 0);
         }
 
-        assertThat(times.hedgeNanos()).isBetween(8 * MILLI, 10 * MILLI);
+        assertThat(times.hedgeNanos()).isEqualTo(10 * MILLI);
+    }
+
+    @Test
+    void oldAnswersFadeWithTime() {
+        answer(LongStream.range(1_000, 1_100), 0);
+        answer(LongStream.empty(), 3_600_000 * MILLI);
+
+        assertThat(times.hedgeNanos()).isZero();
+        assertThat(times.meanSlotNanos()).isZero();
+    }
+
+    @Test
+    void figuresEndWithTheirReplicas() {
+        CallHistory history = new CallHistory();
+        history.times().slotUsed(MILLI);
+        history.reviewIfDue(Loads.table(1, Loads.replicas(2)), 0, event -> {});
+        assertThat(history.times().meanSlotNanos()).isEqualTo(MILLI);
+
+        history.reviewIfDue(Loads.table(1, Loads.replicas(2)), 1_000 * MILLI, event -> {});
+        assertThat(history.times().meanSlotNanos()).isZero();
     }
 }

@@ -45,10 +45,10 @@ class WaitingLineThreadsTest {
         while (served < REQUESTS) {
             if (line.isTurnOf(self) && replica.tryReserve(2)) {
                 served++;
-                line.passOn(self, 0);
+                line.passOn(self, 0, 0);
                 replica.release();
                 line.slotFreed(self);
-            } else if (!line.join(self, 0) && !wakes.tryAcquire(20, TimeUnit.SECONDS)) {
+            } else if (!line.join(self, 0, 0) && !wakes.tryAcquire(20, TimeUnit.SECONDS)) {
                 throw new TimeoutException("not woken after " + served + " of " + REQUESTS);
             }
         }

@@ -136,7 +136,15 @@ public final class Answers {
         return fail(execute, Failures.type(failure), Failures.message(failure), inLine);
     }
 
-    boolean fail(Execute execute, String errorType, String message, boolean inLine) {
+    /** The replica stops before the request has ended. */
+    void stopped(Execute execute, String message, boolean crashed) {
+        channel.answer(
+                new RequestFailed(execute.requestId(), HandlerFailed.REPLICA_STOPPED, message, false, crashed),
+                execute.replyTo(),
+                whenSent);
+    }
+
+    private boolean fail(Execute execute, String errorType, String message, boolean inLine) {
         return channel.answer(
                 new RequestFailed(execute.requestId(), errorType, message, inLine), execute.replyTo(), whenSent);
     }

@@ -284,6 +284,7 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> endFailed(String detail, boolean startPending) {
         host.tell(new ReplicaNews.Failed(replica, detail));
+        work.crashed();
         return stop("failed", startPending);
     }
 

@@ -11,7 +11,6 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
-import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.trace.CallChain;
 import java.time.Duration;
 import java.util.Set;
@@ -217,7 +216,7 @@ final class ServedCalls implements Work {
         if (!isDraining) {
             offerSlots(System.nanoTime());
         } else if (!requests.hasStreams() && site.abandoned().areTheOnlyRequests()) {
-            failAll("was replaced while it had the request, whose caller had given up");
+            failAll("was replaced while it had the request, whose caller had given up", false);
         }
     }
 
@@ -244,19 +243,26 @@ final class ServedCalls implements Work {
 
     @Override
     public void drainTimedOut() {
-        failAll("did not finish it within graceful-shutdown-timeout, "
-                + site.gauge().gracefulShutdownTimeout().toMillis() + " ms");
+        failAll(
+                "did not finish it within graceful-shutdown-timeout, "
+                        + site.gauge().gracefulShutdownTimeout().toMillis() + " ms",
+                false);
     }
 
     @Override
     public void abort(String why) {
-        failAll(why + " while it had the request");
+        failAll(why + " while it had the request", false);
     }
 
-    private void failAll(String why) {
+    @Override
+    public void crashed() {
+        failAll("failed while it had the request", true);
+    }
+
+    private void failAll(String why, boolean crashed) {
         for (ActiveRequest request : requests.endAll()) {
             log.requestGivenUp(request.requestId(), why);
-            answers.fail(request.execute(), HandlerFailed.REPLICA_STOPPED, "replica " + replica + " " + why, false);
+            answers.stopped(request.execute(), "replica " + replica + " " + why, crashed);
             request.abandon(); // runs callbacks, so that user code can stop its work
         }
     }

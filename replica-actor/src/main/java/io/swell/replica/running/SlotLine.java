@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * would always take the slot again. So requests are served in about the order of their arrival, across processes.
  * A request of a higher {@linkplain io.swell.shared.trace.CallChain#rank rank} comes before all of a lower one.
  *
- * <p>A queued process sends no requests until it is offered a slot. With requests of a single process the queue is
+ * <p>A queued process sends no requests until it is offered a slot, except one of a higher rank. With requests of a single process the queue is
  * empty and costs nothing.
  *
  * <p>One thread only; times are {@link System#nanoTime()}.
@@ -48,11 +48,8 @@ final class SlotLine {
      * unless the queue is full.
      */
     boolean admits(Execute execute, int freeSlots, long nowNanos) {
-        if (freeSlots > 0 && (isIdle() || !takesPart(execute))) {
+        if (freeSlots > 0 && isIdle()) {
             return true;
-        }
-        if (!takesPart(execute)) {
-            return false;
         }
         Address process = process(execute.replyTo());
         long since = nowNanos - execute.waitedMicros() * 1_000;
@@ -78,7 +75,7 @@ final class SlotLine {
 
     /** A request has ended. If its process has another one and other processes wait too, it is queued. */
     void ended(Execute execute, long begunNanos) {
-        if (line.isEmpty() || !takesPart(execute)) {
+        if (line.isEmpty()) {
             return;
         }
         Address process = process(execute.replyTo());
@@ -129,14 +126,12 @@ final class SlotLine {
         return line.isEmpty() && held.isEmpty();
     }
 
-    /** Older versions of handles do not know offers. */
-    private static boolean takesPart(Execute execute) {
-        return execute.waitedMicros() > 0;
-    }
-
+    /** A process has one place, that of its request of the highest rank. */
     private void join(Address process, Execute execute, long sinceNanos) {
-        if (line.size() < MOST_PROCESSES || line.containsKey(process)) {
-            line.put(process, new Place(execute.replyTo(), execute.chain().rank(), sinceNanos));
+        Place before = line.get(process);
+        int rank = execute.chain().rank();
+        if (before == null ? line.size() < MOST_PROCESSES : rank >= before.rank()) {
+            line.put(process, new Place(execute.replyTo(), rank, sinceNanos));
         }
     }
 

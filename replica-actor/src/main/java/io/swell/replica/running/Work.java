@@ -51,4 +51,7 @@ public interface Work {
      * @param why what happened to the replica, such as {@code was stopped}
      */
     void abort(String why);
+
+    /** The replica has failed, perhaps because of its work. {@link #abort} follows. */
+    default void crashed() {}
 }

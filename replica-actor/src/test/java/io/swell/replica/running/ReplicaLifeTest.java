@@ -167,7 +167,7 @@ final class ReplicaLifeTest {
         assertThat(fixture.expectFailure(1))
                 .hasToString(
                         "RequestFailed[requestId=1, errorType=ReplicaStopped, message=replica summarizer#a1 did not"
-                                + " finish it within graceful-shutdown-timeout, 20000 ms, inLine=false]");
+                                + " finish it within graceful-shutdown-timeout, 20000 ms, inLine=false, crashed=false]");
         fixture.host.expectMessage(new ReplicaNews.Drained(REPLICA));
         assertThat(begun.context().isAbandoned()).isTrue();
         begun.promise().complete("too late");
@@ -275,7 +275,7 @@ final class ReplicaLifeTest {
         fixture.handle.receiveSeveralMessages(2).forEach(answer -> assertThat(answer)
                 .asString()
                 .contains("ReplicaStopped")
-                .contains("failed while it had the request"));
+                .contains("failed while it had the request", "crashed=true"));
         fixture.host.expectTerminated(replica);
     }
 

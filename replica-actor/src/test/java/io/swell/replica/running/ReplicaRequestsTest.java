@@ -63,7 +63,7 @@ final class ReplicaRequestsTest {
         replica.tell(fixture.request(2));
 
         replica.tell(fixture.request(3));
-        fixture.handle.expectMessage(new RequestRefused(3, REPLICA, false, false));
+        fixture.handle.expectMessage(new RequestRefused(3, REPLICA, false, true));
 
         handler.nextBegun().promise().complete("one");
         assertThat(fixture.expectResponse(1)).isEqualTo("one");

@@ -64,18 +64,31 @@ final class SlotLineTest {
                 CallChain.NONE);
     }
 
-    @Test
-    void aHigherPriorityGetsTheSlotBeforeALongerWait() {
-        Execute low = new Execute(
+    private static Execute low(ActorRef<HandleCommand> handle, long waitedMillis) {
+        return new Execute(
                 1,
                 Payload.of("x"),
                 Duration.ofSeconds(9),
-                A,
-                5_000_000,
-                0,
+                handle,
+                waitedMillis * 1_000,
+                waitedMillis * 1_000,
                 CallContext.NONE,
                 CallChain.NONE.withPriority(-1));
-        line.admits(low, 0, 0);
+    }
+
+    @Test
+    void aProcessKeepsThePlaceOfItsMostImportantRequest() {
+        line.admits(low(A, 5_000), 0, 0);
+        line.admits(request(B, 1, 0), 0, 0);
+        line.admits(low(B, 1_000), 0, 0);
+        line.ended(low(B, 1_000), 0);
+
+        assertThat(line.offers(1, 0)).containsExactly(new Offer(B, true));
+    }
+
+    @Test
+    void aHigherPriorityGetsTheSlotBeforeALongerWait() {
+        line.admits(low(A, 5_000), 0, 0);
         line.admits(request(B, 1, 0), 0, 0);
 
         assertThat(line.offers(1, 0)).containsExactly(new Offer(B, true));
@@ -130,18 +143,6 @@ final class SlotLineTest {
         line.ended(busy, 0);
         assertThat(line.stands(busy)).as("it alone was refused").isFalse();
         assertThat(line.offers(1, 0)).isEmpty();
-    }
-
-    @Test
-    void aHandleOfAnOlderVersionTakesFreeSlotsWithoutWaiting() {
-        Execute old = new Execute(1, Payload.of("x"), Duration.ofSeconds(9), C, 0, 0, CallContext.NONE, CallChain.NONE);
-        assertThat(line.admits(old, 0, 0)).isFalse();
-        assertThat(line.stands(old)).isFalse();
-        line.admits(request(A, 1, 0), 0, 0);
-        line.offers(1, 0);
-        assertThat(line.admits(old, 1, 0)).isTrue();
-        assertThat(line.admits(request(A, 1, 0), 0, 0)).isFalse();
-        assertThat(line.offers(1, 0)).containsExactly(new Offer(A, false));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,13 +14,15 @@ import java.util.Optional;
  * @param refusalBackoffMax longest such pause
  * @param abandonInterval how often a replica is asked about a request whose caller has given up
  * @param deathGrace how long answers of a replica that has ended may still arrive
+ * @param reorderUnderOverload whether calls with too little time left wait behind the others once such calls have timed out
  */
 public record HandleSettings(
         Duration requestTimeout,
         Duration refusalBackoffMin,
         Duration refusalBackoffMax,
         Duration abandonInterval,
-        Duration deathGrace) {
+        Duration deathGrace,
+        boolean reorderUnderOverload) {
 
     public HandleSettings {
         new Require()
@@ -37,6 +40,16 @@ public record HandleSettings(
                 .orThrow();
     }
 
+    /** Settings that reorder under overload. */
+    public HandleSettings(
+            Duration requestTimeout,
+            Duration refusalBackoffMin,
+            Duration refusalBackoffMax,
+            Duration abandonInterval,
+            Duration deathGrace) {
+        this(requestTimeout, refusalBackoffMin, refusalBackoffMax, abandonInterval, deathGrace, true);
+    }
+
     /** Reads the content of {@code swell.handle}. */
     static Optional<HandleSettings> read(ConfigSection section) {
         return section.build(() -> new HandleSettings(
@@ -44,6 +57,7 @@ public record HandleSettings(
                 section.duration("refusal-backoff-min"),
                 section.duration("refusal-backoff-max"),
                 section.duration("abandon-interval"),
-                section.duration("death-grace")));
+                section.duration("death-grace"),
+                section.read("reorder-under-overload", ValueType.TRUTH)));
     }
 }

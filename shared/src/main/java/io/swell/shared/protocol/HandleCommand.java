@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.id.ReplicaId;
@@ -87,9 +88,24 @@ public sealed interface HandleCommand {
      * User code failed, or the request or response could not be encoded or decoded.
      *
      * @param inLine as in {@link RequestCompleted}
+     * @param crashed whether the replica itself has failed, perhaps because of this request. Always false from older versions
      */
-    record RequestFailed(long requestId, String errorType, String message, boolean inLine)
-            implements HandleCommand, WireMessage {}
+    record RequestFailed(
+            long requestId,
+            String errorType,
+            String message,
+            boolean inLine,
+            @JsonInclude(Include.NON_DEFAULT) boolean crashed)
+            implements HandleCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public RequestFailed {}
+
+        /** A failure of the request only. */
+        public RequestFailed(long requestId, String errorType, String message, boolean inLine) {
+            this(requestId, errorType, message, inLine, false);
+        }
+    }
 
     /**
      * The replica has no room or is draining; the request was not begun.

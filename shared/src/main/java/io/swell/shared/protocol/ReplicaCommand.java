@@ -21,12 +21,12 @@ public sealed interface ReplicaCommand {
      * {@link HandleCommand.RequestRefused}.
      *
      * <p>The two waiting times let a full replica serve all processes in the order of their requests. Older versions do
-     * not send them; their requests are accepted or refused independently of others. Nor do they send the three parts of a
+     * not send the three parts of a
      * {@link CallContext} and the four of a {@link CallChain}.
      *
      * @param requestId unique among the requests of {@code replyTo}
      * @param remaining until the caller's timeout
-     * @param waitedMicros how long the request has waited, at least 1; 0 if not known
+     * @param waitedMicros how long the request has waited, at least 1
      * @param nextWaitedMicros how long the next request of the process has waited; 0 if none waits
      * @param callId the id for people, see {@link CallContext#requestId()}
      */

@@ -137,9 +137,10 @@ public final class PayloadChannel implements Extension {
                         + " " + limitedBy);
     }
 
-    /** Whether a request of this size is accepted: large ones wait here if their connection has no room. */
-    public boolean takes(Payload request) {
-        return request.encodedSize() <= longestOrdinary || !isFull();
+    /** Whether a request of this size may be sent now: a large one needs room on its connection, or in memory to wait for that. */
+    public boolean takes(int bytes, ActorRef<?> replica) {
+        Peer peer = bytes > longestOrdinary && isFull() ? peerOf(replica) : null;
+        return peer == null || peer.large().hasRoom();
     }
 
     /** Whether messages that wait to be sent take so much memory that no more should be begun. */

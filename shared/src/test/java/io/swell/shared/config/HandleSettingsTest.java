@@ -30,6 +30,7 @@ final class HandleSettingsTest {
                   refusal-backoff-max = 3s
                   abandon-interval = 4s
                   death-grace = 0
+                  reorder-under-overload = false
                 }""")
                         .handle())
                 .isEqualTo(new HandleSettings(
@@ -37,7 +38,8 @@ final class HandleSettingsTest {
                         Duration.ofSeconds(2),
                         Duration.ofSeconds(3),
                         Duration.ofSeconds(4),
-                        Duration.ZERO));
+                        Duration.ZERO,
+                        false));
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")

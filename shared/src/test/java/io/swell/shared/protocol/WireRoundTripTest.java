@@ -68,7 +68,7 @@ class WireRoundTripTest {
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
             Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
-            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine")),
+            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed")),
             Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
             Map.entry(
                     ReplicaCommand.Execute.class,
@@ -185,7 +185,7 @@ class WireRoundTripTest {
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
                         prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming]",
-                        prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine]",
+                        prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "HandleCommand$RequestUnknown[requestId]",

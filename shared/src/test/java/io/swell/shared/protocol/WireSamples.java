@@ -161,7 +161,7 @@ final class WireSamples {
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
                 new HandleCommand.RequestCompleted(1, payload, true, true),
                 new HandleCommand.RequestFailed(
-                        2, "java.lang.IllegalStateException", "what\nhappened: \u00e9\u4e16", true),
+                        2, "java.lang.IllegalStateException", "what\nhappened: \u00e9\u4e16", true, true),
                 new HandleCommand.RequestRefused(3, REPLICA, true, true),
                 new HandleCommand.SlotOffered(REPLICA, true),
                 new HandleCommand.RequestUnknown(-1),
