@@ -32,11 +32,26 @@ final class Borrowed implements AutoCloseable {
     /**
      * Higher isolation levels would fail whenever two consumers meet. The lock timeout is below the server's default {@code
      * deadlock_timeout}, so that the program's transaction survives a deadlock. The statistics of a queue are often out of date, and
-     * would make the planner sort all rows instead of reading the first ones from the index.
+     * would make the planner read and sort all rows instead of using the indexes.
      */
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED;"
             + " SELECT set_config('statement_timeout', '8s', true), set_config('lock_timeout', '500ms', true),"
-            + " set_config('enable_sort', 'off', true), set_config('jit', 'off', true); ";
+            + " set_config('enable_sort', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+
+    private static final String KEEP_PLAN = ", set_config('plan_cache_mode', 'force_generic_plan', true)";
+
+    /** A statement with what surrounds it. */
+    static final class Transaction {
+
+        private final String text;
+        private final boolean keepsPlan;
+
+        /** A plan that the server keeps halves the cost of a take, but needs a named statement, which fails behind PgBouncer. */
+        Transaction(String sql, boolean keepsPlan) {
+            this.text = BEGIN + (keepsPlan ? KEEP_PLAN : "") + "; " + sql + "; COMMIT";
+            this.keepsPlan = keepsPlan;
+        }
+    }
 
     private final Connection connection;
     private final boolean autoCommit;
@@ -105,9 +120,12 @@ final class Borrowed implements AutoCloseable {
      * keeps no locks.
      */
     <T> List<T> query(String sql, Row<T> row, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(BEGIN + sql + "; COMMIT")) {
-            if (statement.isWrapperFor(PGStatement.class)) {
-                // Named statements fail behind PgBouncer, and keep the plan that was made for an empty table.
+        return query(new Transaction(sql, false), row, parameters);
+    }
+
+    <T> List<T> query(Transaction transaction, Row<T> row, @Nullable Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(transaction.text)) {
+            if (!transaction.keepsPlan && statement.isWrapperFor(PGStatement.class)) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
             }
             for (int i = 0; i < parameters.length; i++) {

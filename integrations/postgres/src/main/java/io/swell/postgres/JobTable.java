@@ -53,8 +53,13 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
         return Pattern.compile(PART)
                 .matcher(table)
                 .results()
-                .map(part -> part.group().startsWith("\"") ? part.group() : '"' + lowerCase(part.group()) + '"')
+                .map(part -> part.group().startsWith("\"") ? part.group() : quote(lowerCase(part.group())))
                 .collect(joining("."));
+    }
+
+    /** Quotes a name as it is in the catalog. */
+    static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /** PostgreSQL changes only the letters of ASCII. */

@@ -23,7 +23,7 @@ final class Leases {
      * @param until the {@code run_at} that this consumer last wrote; any other was set by the job
      * @param wanted a {@code run_at} that the job has set, and that a renewal had to replace
      */
-    record Lease(String until, @Nullable String wanted, long confirmedNanos) {}
+    record Lease(String until, @Nullable String wanted, long takenNanos, long confirmedNanos) {}
 
     private record Renewal(Job job, boolean exists, boolean isOwn, boolean isRenewed, String before, String until) {}
 
@@ -49,7 +49,8 @@ final class Leases {
     }
 
     void begin(Job job, String until) {
-        leases.put(job, new Lease(until, null, System.nanoTime()));
+        long now = System.nanoTime();
+        leases.put(job, new Lease(until, null, now, now));
     }
 
     /** Returns the jobs whose leases are lost. */
@@ -93,9 +94,9 @@ final class Leases {
         }
         if (renewal.isRenewed()) {
             String wanted = renewal.before().equals(lease.until()) ? lease.wanted() : renewal.before();
-            leases.replace(job, new Lease(renewal.until(), wanted, now));
+            leases.replace(job, new Lease(renewal.until(), wanted, lease.takenNanos(), now));
         } else {
-            leases.replace(job, new Lease(lease.until(), lease.wanted(), now));
+            leases.replace(job, new Lease(lease.until(), lease.wanted(), lease.takenNanos(), now));
         }
         if (renewal.exists() && !renewal.isRenewed()) {
             reserved.setLocked(locks.computeIfAbsent(job, locked -> new RowLock(table.oid(), job)), true);
@@ -113,9 +114,11 @@ final class Leases {
     }
 
     /** Call this after the job's result is stored. */
-    void end(Job job) throws SQLException {
-        leases.remove(job);
+    @Nullable
+    Lease end(Job job) throws SQLException {
+        Lease lease = leases.remove(job);
         unlock(job);
+        return lease;
     }
 
     void endAll() throws SQLException {

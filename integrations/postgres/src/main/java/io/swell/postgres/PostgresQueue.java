@@ -1,8 +1,10 @@
 package io.swell.postgres;
 
+import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.partitioningBy;
 
+import io.swell.postgres.Borrowed.Transaction;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.worker.Backlog;
@@ -98,8 +100,6 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         }
     }
 
-    private record Settings(long leaseMillis, int maxAttempts, Backoff backoff, List<String> columns) {}
-
     private static final Logger LOG = LoggerFactory.getLogger(PostgresQueue.class);
     private static final Duration SHORTEST_LEASE = Duration.ofSeconds(5);
     private static final int LONGEST_ERROR = 1_000;
@@ -111,27 +111,14 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     /** Each replica finds the same faults in a table. */
     private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
-    /** An error is cleared for the last attempt, so that it is not mistaken for the reason of a crash. */
-    private static final String TAKE =
-            """
-            UPDATE %1$s SET run_at = %2$s, attempts = attempts + 1, error = CASE WHEN attempts + 1 < %3$s THEN error END
-            WHERE id = ANY (ARRAY(
-              SELECT id FROM %1$s WHERE %4$s AND attempts < %3$s ORDER BY %5$s LIMIT ? FOR UPDATE SKIP LOCKED))
-            RETURNING id::text, attempts, run_at::text%6$s""";
-
-    private static final int FIRST_OWN_COLUMN = 4;
-
-    /** Does not say {@code done_at IS NULL}: with old statistics the planner would read the whole index of waiting rows. */
-    private static final String LEASED = " WHERE id = ?::%s AND attempts = ? AND num_nulls(done_at) = 1";
-
     private final DataSource database;
-    private final String name;
-    private final Settings settings;
+    private final QueueConfig config;
     private final TableBacklog backlog;
+    private final Lookahead lookahead = new Lookahead();
     private final ReservedConnection.User user = this::inserted;
 
     private volatile @Nullable QueueListener<Job> listener;
-    private volatile @Nullable JobTable table;
+    private volatile @Nullable Statements statements;
     private volatile long checkedNanos;
 
     /** From the first take on; an instance that only reads the backlog keeps no connection. */
@@ -155,7 +142,9 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
      * @param maxAttempts after which a job is dead: it stays in the table and is not offered any more
      */
     public PostgresQueue(DataSource database, String table, Duration lease, int maxAttempts) {
-        this(database, JobTable.quoted(table), new Settings(lease.toMillis(), maxAttempts, Backoff.DEFAULT, List.of()));
+        this(
+                database,
+                new QueueConfig(JobTable.quoted(table), lease.toMillis(), maxAttempts, Backoff.DEFAULT, List.of()));
         if (lease.compareTo(SHORTEST_LEASE) < 0) {
             throw new IllegalArgumentException("lease must be at least 5 s, was: " + lease);
         }
@@ -164,27 +153,29 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         }
     }
 
-    private PostgresQueue(DataSource database, String name, Settings settings) {
+    private PostgresQueue(DataSource database, QueueConfig config) {
         this.database = database;
-        this.name = name;
-        this.settings = settings;
-        this.backlog = new TableBacklog(settings.leaseMillis(), settings.maxAttempts());
+        this.config = config;
+        this.backlog = new TableBacklog(config.leaseMillis(), config.maxAttempts());
     }
 
     /** A new queue whose jobs come with these columns of their rows; see {@link Job#get}. Names are given without quotes. */
     public PostgresQueue withColumns(String... columns) {
         return new PostgresQueue(
                 database,
-                name,
-                new Settings(settings.leaseMillis(), settings.maxAttempts(), settings.backoff(), List.of(columns)));
+                new QueueConfig(
+                        config.table(),
+                        config.leaseMillis(),
+                        config.maxAttempts(),
+                        config.backoff(),
+                        List.of(columns)));
     }
 
     /** A new queue with other pauses before retries. A job that changes its row's {@code run_at} and fails runs again then. */
     public PostgresQueue withBackoff(Backoff backoff) {
         return new PostgresQueue(
                 database,
-                name,
-                new Settings(settings.leaseMillis(), settings.maxAttempts(), backoff, settings.columns()));
+                new QueueConfig(config.table(), config.leaseMillis(), config.maxAttempts(), backoff, config.columns()));
     }
 
     /** Leaves the check of the table to each take, so that the replica recovers when a migration has run. */
@@ -195,20 +186,20 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     private void inserted(String table) {
         QueueListener<Job> replica = listener;
-        if (replica != null && name.endsWith(quote(table))) {
+        if (replica != null && config.table().endsWith(JobTable.quote(table))) {
             replica.jobsAvailable();
         }
     }
 
     @Override
     public String nameOf(Job job) {
-        return name.replace("\"", "") + "/" + job.key();
+        return config.table().replace("\"", "") + "/" + job.key();
     }
 
     @Override
     public Backlog backlog() throws SQLException {
         try (Borrowed connection = Borrowed.from(database)) {
-            return backlog.read(connection, checked(connection));
+            return backlog.read(connection, checked(connection).table());
         } catch (SQLException e) {
             checkSoon();
             throw e;
@@ -217,18 +208,33 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     @Override
     public List<Job> take(int most) throws SQLException {
+        releaseOrLetExpire(lookahead.removeStale(System.nanoTime()));
+        List<Job> ready = lookahead.remove(most);
+        if (!ready.isEmpty()) {
+            return ready;
+        }
+        // A crash uses an attempt of the jobs that were taken ahead, which must not be their last.
+        int ahead = listener == null || config.maxAttempts() == 1 ? 0 : lookahead.wanted(System.nanoTime());
+        List<Job> taken = lease(most + ahead);
+        if (taken.size() <= most) {
+            return taken;
+        }
+        taken.sort(comparing(job -> !isInLastAttempt(job)));
+        Map<Boolean, List<Job>> surplus = taken.stream().skip(most).collect(partitioningBy(this::isInLastAttempt));
+        lookahead.addAll(requireNonNull(surplus.get(false)), System.nanoTime());
+        releaseOrLetExpire(requireNonNull(surplus.get(true)));
+        return taken.subList(0, most);
+    }
+
+    private boolean isInLastAttempt(Job job) {
+        return job.attempt() >= config.maxAttempts();
+    }
+
+    private List<Job> lease(int most) throws SQLException {
         Consumer self = consumer();
         self.reserved().reserve();
         try (Borrowed connection = Borrowed.from(database)) {
-            JobTable jobs = checked(connection);
-            String sql = TAKE.formatted(
-                    name,
-                    jobs.after("" + settings.leaseMillis()),
-                    settings.maxAttempts(),
-                    jobs.due(settings.leaseMillis()),
-                    jobs.order(),
-                    settings.columns().stream().map(each -> ", " + quote(each)).collect(joining()));
-            return connection.query(sql, row -> leased(row, self.leases()), most);
+            return connection.query(checked(connection).take(), row -> leased(row, self.leases()), most);
         } catch (SQLException e) {
             checkSoon();
             throw e;
@@ -237,8 +243,8 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     private Job leased(ResultSet row, Leases leases) throws SQLException {
         Map<String, @Nullable Object> columns = new LinkedHashMap<>();
-        for (int i = 0; i < settings.columns().size(); i++) {
-            columns.put(settings.columns().get(i), value(row, FIRST_OWN_COLUMN + i));
+        for (int i = 0; i < config.columns().size(); i++) {
+            columns.put(config.columns().get(i), value(row, Statements.FIRST_OWN_COLUMN + i));
         }
         Job job = new Job(row.getString(1), row.getInt(2), Collections.unmodifiableMap(columns));
         leases.begin(job, row.getString(3));
@@ -272,7 +278,9 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     @Override
     public List<Job> renewLeases(List<Job> running) throws SQLException {
-        return consumer().leases().renew(known(), running);
+        List<Job> lost = consumer().leases().renew(known().table(), running);
+        releaseOrLetExpire(lookahead.removeStale(System.nanoTime()));
+        return lost;
     }
 
     @Override
@@ -287,35 +295,26 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     @Override
     public void doneAll(List<Job> jobs) throws SQLException {
-        String sql = "UPDATE " + name + " job SET done_at = coalesce(done_at, now()), error = NULL FROM "
-                + known().given() + " WHERE job.id = given.id AND job.attempts = given.attempts RETURNING 1";
-        Borrowed.query(database, sql, row -> true, Leases.keys(jobs), Leases.attempts(jobs));
+        Transaction done = known().done();
+        String[] keys = Leases.keys(jobs);
+        try (Borrowed connection = Borrowed.from(database)) {
+            connection.query(done, row -> true, keys, Leases.attempts(jobs), keys);
+        }
         Leases leases = consumer().leases();
         for (Job job : jobs) {
-            leases.end(job);
+            Leases.Lease lease = leases.end(job);
+            if (lease != null) {
+                lookahead.ended(lease.takenNanos(), System.nanoTime());
+            }
         }
     }
 
     @Override
     public void failed(Job job, Throwable cause) throws SQLException {
-        JobTable jobs = known();
+        String sql = known().fail();
         Leases leases = consumer().leases();
-        String sql =
-                """
-                UPDATE %1$s SET error = ?::%2$s, run_at = CASE
-                  WHEN attempts >= %3$s THEN 'infinity'
-                  WHEN run_at <> coalesce(?::%4$s, least(run_at, %5$s)) THEN run_at
-                  ELSE coalesce(?::%4$s, %6$s) END%7$s RETURNING 1"""
-                        .formatted(
-                                name,
-                                jobs.type("error"),
-                                settings.maxAttempts(),
-                                jobs.type("run_at"),
-                                jobs.after("" + settings.leaseMillis()),
-                                jobs.after("?"),
-                                LEASED.formatted(jobs.type("id")));
         String error = ShortText.of(cause.toString().replace('\0', ' '), LONGEST_ERROR);
-        long pause = settings.backoff().after(job.attempt()).toMillis();
+        long pause = config.backoff().after(job.attempt()).toMillis();
         Leases.Lease lease = leases.stopRenewing(job);
         String until = lease == null ? null : lease.until();
         String wanted = lease == null ? null : lease.wanted();
@@ -326,18 +325,37 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         }
     }
 
-    /** Uses the reserved connection, since interrupted jobs may still hold all others. */
     @Override
     public void release(Job job) throws SQLException {
+        releaseAll(List.of(job));
+    }
+
+    /** Uses the reserved connection, since interrupted jobs may still hold all others. */
+    private void releaseAll(List<Job> jobs) throws SQLException {
+        if (jobs.isEmpty()) {
+            return;
+        }
         Consumer self = consumer();
-        String sql = "UPDATE " + name + " SET attempts = attempts - 1, run_at = CASE WHEN run_at > "
-                + known().after("" + settings.leaseMillis()) + " THEN run_at ELSE now() END"
-                + LEASED.formatted(known().type("id")) + " RETURNING 1";
-        self.leases().stopRenewing(job);
+        String sql = known().release();
+        String[] keys = Leases.keys(jobs);
+        jobs.forEach(self.leases()::stopRenewing);
         try {
-            self.reserved().use(connection -> connection.query(sql, row -> true, job.key(), job.attempt()));
+            self.reserved().use(connection -> connection.query(sql, row -> true, keys, Leases.attempts(jobs), keys));
         } finally {
-            self.leases().end(job);
+            for (Job job : jobs) {
+                self.leases().end(job);
+            }
+        }
+    }
+
+    private void releaseOrLetExpire(List<Job> jobs) {
+        try {
+            releaseAll(jobs);
+        } catch (SQLException e) {
+            LOG.warn(
+                    "Cannot give back jobs that have not begun; they return after their lease. jobs={} cause={}",
+                    jobs.size(),
+                    Failures.rootCause(e));
         }
     }
 
@@ -349,6 +367,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
             self = consumer;
         }
         if (self != null) {
+            releaseOrLetExpire(lookahead.remove(Integer.MAX_VALUE));
             try {
                 self.leases().endAll();
             } catch (SQLException e) {
@@ -361,7 +380,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     private synchronized Consumer consumer() {
         if (consumer == null) {
             ReservedConnection reserved = ReservedConnection.join(database, user);
-            consumer = new Consumer(reserved, new Leases(reserved, settings.leaseMillis()));
+            consumer = new Consumer(reserved, new Leases(reserved, config.leaseMillis()));
             if (isClosed) {
                 reserved.leave(user);
             }
@@ -370,35 +389,32 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     }
 
     /** The table as it was at the last take. */
-    private JobTable known() throws SQLException {
-        if (table == null) {
+    private Statements known() throws SQLException {
+        if (statements == null) {
             try (Borrowed connection = Borrowed.from(database)) {
                 return checked(connection);
             }
         }
-        return requireNonNull(table);
+        return statements;
     }
 
-    private JobTable checked(Borrowed connection) throws SQLException {
-        JobTable jobs = table;
-        if (jobs == null || System.nanoTime() - checkedNanos >= CHECK_NANOS) {
-            jobs = JobTable.read(connection, name, settings.columns());
+    private Statements checked(Borrowed connection) throws SQLException {
+        if (statements == null || System.nanoTime() - checkedNanos >= CHECK_NANOS) {
+            statements = Statements.read(connection, config);
             checkedNanos = System.nanoTime();
-            table = jobs;
-            jobs.warnings().stream().filter(LOGGED::add).forEach(LOG::warn);
-            if (!jobs.hasTrigger() && LOGGED.add(name)) {
-                LOG.info("Without the trigger swell_wake, idle replicas look for jobs once a second. table={}", name);
+            JobTable table = statements.table();
+            table.warnings().stream().filter(LOGGED::add).forEach(LOG::warn);
+            if (!table.hasTrigger() && LOGGED.add(table.name())) {
+                LOG.info(
+                        "Without the trigger swell_wake, idle replicas look for jobs once a second. table={}",
+                        table.name());
             }
         }
-        return jobs;
+        return statements;
     }
 
     /** A statement has failed, perhaps because the table has changed. */
     private void checkSoon() {
         checkedNanos = System.nanoTime() - CHECK_NANOS;
-    }
-
-    private static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,48 @@ class PostgresQueueTest extends WithPostgres {
         queue.renewLeases(jobs);
 
         assertThat(other.take(3)).containsExactly(new Job(2, 1));
+    }
+
+    @Test
+    void aReleasedJobGoesBackToTheFront() throws SQLException {
+        queue.release(queue.take(1).get(0));
+
+        assertThat(other.take(1)).containsExactly(new Job(1, 1));
+    }
+
+    @Test
+    void jobsThatWereTakenAheadGoBackWithTheirAttempt() throws SQLException {
+        add(5_000);
+        wakeUps(queue);
+        String leased = "SELECT id FROM jobs WHERE done_at IS NULL AND attempts > 0";
+        Callable<Boolean> hasTakenAhead = () -> {
+            queue.doneAll(queue.take(1));
+            queue.doneAll(queue.take(1));
+            return !sql(leased).isEmpty();
+        };
+
+        await().atMost(1, MINUTES).until(hasTakenAhead);
+        await().atMost(1, MINUTES)
+                .until(() ->
+                        queue.renewLeases(List.of()).isEmpty() && sql(leased).isEmpty());
+
+        await().atMost(1, MINUTES).until(hasTakenAhead);
+        queue.close();
+        assertThat(sql(leased)).isEmpty();
+    }
+
+    @Test
+    void noJobWaitsForASlotInItsLastAttempt() throws SQLException {
+        add(200);
+        sql("UPDATE jobs SET attempts = 1");
+        wakeUps(queue);
+
+        for (int job = 0; job < 50; job++) {
+            queue.doneAll(queue.take(1));
+        }
+
+        assertThat(sql("SELECT id FROM jobs WHERE done_at IS NULL AND attempts = 2"))
+                .isEmpty();
     }
 
     @Test
