@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -22,6 +24,10 @@ import io.swell.node.management.ManagedNode;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.Tracing;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -149,6 +155,22 @@ class TracedCallsTest {
         assertThat(named(spans, "wait")).hasSize(3).allSatisfy(wait -> {
             assertThat(wait.getEndEpochNanos()).isGreaterThanOrEqualTo(wait.getStartEpochNanos());
         });
+    }
+
+    @Test
+    void aJobStartsATraceThatItsCallsContinue() throws Exception {
+        Tracing.Step job = Tracing.ofProcess()
+                .job(new ReplicaId(new DeploymentId("images"), "a"), CallContext.random(), () -> "images/17");
+        try (DeploymentHandle<String, String> back = callers.swell().handle("back", String.class, String.class)) {
+            job.endsWith(job.within(() -> back.call("hello", LIMIT)), id -> null);
+
+            List<SpanData> spans = spans(4);
+            SpanData span = named(spans, "job images").get(0);
+            assertThat(span.getKind()).isEqualTo(SpanKind.CONSUMER);
+            assertThat(span.getAttributes().get(AttributeKey.stringKey("swell.job")))
+                    .isEqualTo("images/17");
+            assertThat(named(spans, "call back").get(0).getParentSpanId()).isEqualTo(span.getSpanId());
+        }
     }
 
     @Test

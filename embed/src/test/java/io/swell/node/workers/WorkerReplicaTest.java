@@ -66,6 +66,8 @@ class WorkerReplicaTest {
     private final BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
     private final CountDownLatch gate = new CountDownLatch(1);
 
+    private Duration hangsAfter = Duration.ofHours(1);
+
     @AfterEach
     void close() {
         gate.countDown();
@@ -157,6 +159,31 @@ class WorkerReplicaTest {
                     "failed 1: java.util.concurrent.TimeoutException: the job did not end within 50ms");
         });
         assertThat(queue.events).doesNotContain("done 1");
+    }
+
+    @Test
+    void aJobThatIgnoresItsTimeoutKeepsItsLeaseAndHasItsReplicaReplaced() throws Exception {
+        hangsAfter = Duration.ofMillis(100);
+        Semaphore mayReturn = new Semaphore(0);
+        ScriptedQueue queue = new ScriptedQueue().add(1);
+        QueueWorker<Integer> worker = QueueWorker.withContext(
+                queue,
+                (job, context) -> {
+                    begun.add(context);
+                    mayReturn.acquireUninterruptibly();
+                },
+                Duration.ofSeconds(2));
+        started(worker, 1);
+        begun.take();
+
+        host.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
+            time.timePasses(Duration.ofSeconds(1));
+            return host.expectMessageClass(ReplicaNews.NeedsReplacing.class, Duration.ofMillis(100));
+        });
+        assertThat(queue.events).isEmpty();
+
+        mayReturn.release();
+        assertThat(queue.events.take()).startsWith("failed 1: java.util.concurrent.TimeoutException");
     }
 
     @Test
@@ -410,7 +437,7 @@ class WorkerReplicaTest {
         JobMeter meter = new JobMeter(new LoadMeter(System.nanoTime()), () -> {}, nanos -> counted.incrementAndGet());
         return kit.spawn(ReplicaActor.create(
                 REPLICA,
-                new ReplicaSpec("v1", "", "", slots, PATIENCE, PATIENCE.toMillis()),
+                new ReplicaSpec("v1", "", "", slots, PATIENCE, hangsAfter.toMillis()),
                 new HandlerFactories(getClass().getClassLoader())
                         .register(REPLICA.deployment(), context -> new WorkerHandler(worker, meter, jobs::complete)),
                 host.getRef(),
