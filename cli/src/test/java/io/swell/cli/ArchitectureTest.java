@@ -36,6 +36,7 @@ class ArchitectureTest {
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",
                 "io.swell.handle.routing",
+                "io.swell.handle.statistics",
                 "io.swell.shared.load",
                 "io.swell.shared.report",
                 "io.swell.shared.recording",
@@ -140,7 +141,9 @@ class ArchitectureTest {
         for (String part : new String[] {"controller", "shared", "replica", "node", "cli"}) {
             check(slices().matching("io.swell." + part + ".(*)..").should().beFreeOfCycles());
         }
-        check(slices().matching("io.swell.handle.(routing|reports)..").should().beFreeOfCycles());
+        check(slices().matching("io.swell.handle.(routing|statistics|reports)..")
+                .should()
+                .beFreeOfCycles());
     }
 
     @Test

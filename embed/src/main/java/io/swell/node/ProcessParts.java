@@ -23,7 +23,7 @@ import io.swell.handle.directory.ReachabilitySource;
 import io.swell.handle.directory.ReplicaDirectoryActor;
 import io.swell.handle.reports.LoadRecorderActor;
 import io.swell.handle.reports.MetricsPusherActor;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;

@@ -1,8 +1,8 @@
 package io.swell.handle;
 
-import io.swell.handle.routing.CallEvent;
 import io.swell.handle.routing.CallListener;
 import io.swell.handle.routing.RunningReplicas;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;

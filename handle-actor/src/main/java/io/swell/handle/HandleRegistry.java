@@ -1,7 +1,7 @@
 package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;

@@ -4,7 +4,7 @@ import static io.swell.shared.load.LoadCounters.COMPLETIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;

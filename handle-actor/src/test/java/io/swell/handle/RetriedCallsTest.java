@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice;
-import io.swell.handle.routing.CallCounts;
+import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
@@ -164,6 +164,7 @@ class RetriedCallsTest {
     @Test
     void aCallThatSawACrashLeavesTheLastReplicaToOthersAndWaitsForANewOne() {
         crash(atFirstOfTwo(IDEMPOTENT, CallChain.NONE));
+        bench.route(handle, 1, 0, "r2"); // not even a full queue keeps others from the free slot
         bench.call(handle, "b");
         HandleBench.complete(bench.executed("r2", "b"), "done");
         bench.caller.expectMessage(new Completed("done"));

@@ -13,7 +13,7 @@ import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.handle.AnsweredRequest;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.RequestFailure.Kind;
-import io.swell.handle.routing.CallEvent;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.EnumMap;

@@ -1,7 +1,7 @@
 package io.swell.handle.directory;
 
-import io.swell.handle.routing.CallCounts;
-import io.swell.handle.routing.CallShare;
+import io.swell.handle.statistics.CallCounts;
+import io.swell.handle.statistics.CallShare;
 import io.swell.shared.protocol.ControllerCommand.Calls;
 
 /**

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 
 /** Decides whether a new call may wait. If there is no room, it takes the place of calls of a lower rank or is refused. */

@@ -1,5 +1,10 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallEvent;
+import io.swell.handle.statistics.Outliers;
+import io.swell.handle.statistics.ReplicaScore;
+import io.swell.handle.statistics.ResponseTimes;
+import io.swell.handle.statistics.RetryBudget;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +91,7 @@ public final class CallHistory {
         times.review(running.limits().routing().hedgePercentile(), nowNanos);
         boolean compares = replicas.size() > 1 && running.limits().routing().avoidOutliers();
         if (compares) {
-            outliers.review(replicas, nowNanos, events);
+            outliers.review(replicas.stream().map(ReplicaLoad::score).toList(), nowNanos, events);
         } else {
             replicas.forEach(replica -> replica.score().beginSample());
         }

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
 

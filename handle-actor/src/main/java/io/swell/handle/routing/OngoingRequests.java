@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import io.swell.handle.routing.Attempt.Due;
 import io.swell.handle.routing.Attempt.Stage;
 import io.swell.handle.routing.CallHistory.Result;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;

@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.ResponseTimes;
+
 /**
  * Detects that calls reach their replicas too late to be answered. In order of arrival, an overload would then last for ever:
  * each slot goes to a call whose caller leaves before the answer, and tries again.

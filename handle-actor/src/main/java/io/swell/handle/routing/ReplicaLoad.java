@@ -1,5 +1,7 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallCounts;
+import io.swell.handle.statistics.ReplicaScore;
 import io.swell.shared.id.ReplicaId;
 import java.util.HashSet;
 import java.util.Set;

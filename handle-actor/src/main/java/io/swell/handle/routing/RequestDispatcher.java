@@ -5,6 +5,7 @@ import io.swell.handle.routing.Attempt.Stage;
 import io.swell.handle.routing.ReplicaPicker.Pick;
 import io.swell.handle.routing.ReplicaPicker.Slot;
 import io.swell.handle.routing.ReplicaPicker.WaitFor;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
@@ -191,9 +192,9 @@ public final class RequestDispatcher {
         return false;
     }
 
-    /** Reserves a slot for which no other call of the process waits; null if there is none. */
+    /** Reserves a slot that no waiting call of the process could use; null if there is none. */
     private @Nullable ReplicaLoad unwantedSlot(Call call, long now) {
-        return queue.size() == 0 && line().isTurnOf(turn) && pick(call, now) instanceof Slot slot
+        return queue.next() == null && line().isTurnOf(turn) && pick(call, now) instanceof Slot slot
                 ? slot.replica()
                 : null;
     }

@@ -1,6 +1,8 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.routing.Attempt.Stage;
+import io.swell.handle.statistics.CallEvent;
+import io.swell.handle.statistics.RetryBudget;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;

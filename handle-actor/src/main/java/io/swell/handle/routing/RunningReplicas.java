@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallShare;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;

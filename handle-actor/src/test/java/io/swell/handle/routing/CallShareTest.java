@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.routing.RunningReplicas.Tried;
+import io.swell.handle.statistics.CallShare;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

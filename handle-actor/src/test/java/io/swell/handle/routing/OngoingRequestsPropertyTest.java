@@ -6,6 +6,7 @@ import static io.swell.shared.load.LoadCounters.FAILURES;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;

@@ -8,6 +8,7 @@ import static io.swell.shared.load.LoadCounters.LATE_WAITS;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;

@@ -5,6 +5,7 @@ import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.routing.SimulatedCalls.Work;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;

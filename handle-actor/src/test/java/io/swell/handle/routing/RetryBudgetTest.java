@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.handle.statistics.RetryBudget;
 import org.junit.jupiter.api.Test;
 
 class RetryBudgetTest {

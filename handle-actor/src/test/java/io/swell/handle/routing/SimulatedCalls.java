@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;

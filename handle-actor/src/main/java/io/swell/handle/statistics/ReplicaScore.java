@@ -1,10 +1,10 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** How the latest attempts of this process at one replica have ended, and whether it is avoided for that. Thread-safe. */
-final class ReplicaScore {
+public final class ReplicaScore {
 
     /** Attempts in the present period of {@link Outliers}, and how many of them failed or were slow. */
     record Sample(int attempts, int failed, int slow) {}
@@ -28,7 +28,7 @@ final class ReplicaScore {
     private volatile long penaltyEndNanos;
     private volatile @Nullable CallEvent verdict;
 
-    synchronized void answered(boolean wasSlow) {
+    public synchronized void answered(boolean wasSlow) {
         attempts++;
         slow += wasSlow ? 1 : 0;
         answers++;
@@ -36,7 +36,7 @@ final class ReplicaScore {
     }
 
     /** The attempt timed out, or a later one was answered first. */
-    synchronized void unanswered() {
+    public synchronized void unanswered() {
         attempts++;
         slow++;
     }
@@ -47,7 +47,7 @@ final class ReplicaScore {
      *
      * @param allAnswers of all replicas of the deployment so far
      */
-    synchronized void failed(long allAnswers) {
+    public synchronized void failed(long allAnswers) {
         if (allAnswers - answers > answersElsewhere) {
             answersElsewhere = allAnswers - answers;
             attempts++;
@@ -60,7 +60,7 @@ final class ReplicaScore {
         return new Sample(attempts, failed, slow);
     }
 
-    synchronized void beginSample() {
+    public synchronized void beginSample() {
         attempts = 0;
         failed = 0;
         slow = 0;
@@ -78,21 +78,21 @@ final class ReplicaScore {
         verdict = null;
     }
 
-    boolean isAvoided(long nowNanos) {
+    public boolean isAvoided(long nowNanos) {
         return verdict != null && nowNanos - penaltyEndNanos < 0;
     }
 
     /** Whether it is avoided and answers nothing at present. */
-    synchronized boolean isBroken(long nowNanos) {
+    public synchronized boolean isBroken(long nowNanos) {
         return verdict == CallEvent.OUTLIER_FAILING && failuresInARow >= FAILURES_IN_A_ROW && isAvoided(nowNanos);
     }
 
     /** Whether a broken replica should get a call, to see whether it works again. */
-    synchronized boolean isProbeDue(long nowNanos) {
+    public synchronized boolean isProbeDue(long nowNanos) {
         return nowNanos - probedNanos >= PROBE_INTERVAL_NANOS;
     }
 
-    synchronized void probed(long nowNanos) {
+    public synchronized void probed(long nowNanos) {
         probedNanos = nowNanos;
     }
 }

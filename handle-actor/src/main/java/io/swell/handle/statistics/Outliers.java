@@ -1,6 +1,6 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
-import io.swell.handle.routing.ReplicaScore.Sample;
+import io.swell.handle.statistics.ReplicaScore.Sample;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,7 +14,7 @@ import java.util.function.ToIntFunction;
  * <p>Both the share and the number must stand out. Large requests spread evenly over the replicas, but small ones gather where
  * a slot is free, so shares alone differ by chance.
  */
-final class Outliers {
+public final class Outliers {
 
     private static final int SMALLEST_SAMPLE = 10;
     private static final double SMALLEST_SHARE = 0.2;
@@ -35,17 +35,16 @@ final class Outliers {
     private boolean hasBegun;
 
     /** Whether an answer counts as slow, given the median of the deployment; 0 if that is not known. */
-    static boolean isSlow(long tookNanos, long medianNanos) {
+    public static boolean isSlow(long tookNanos, long medianNanos) {
         return medianNanos > 0 && tookNanos > TIMES_THE_MEDIAN * medianNanos + NOTICEABLE_NANOS;
     }
 
     /** Judges the replicas, and reports those that are avoided from now on. */
-    void review(List<ReplicaLoad> replicas, long nowNanos, Consumer<CallEvent> events) {
+    public void review(List<ReplicaScore> scores, long nowNanos, Consumer<CallEvent> events) {
         if (!hasBegun) {
             hasBegun = true;
             periodBeganNanos = nowNanos;
         }
-        List<ReplicaScore> scores = replicas.stream().map(ReplicaLoad::score).toList();
         List<ReplicaScore> judged = scores.stream()
                 .filter(score -> !score.isAvoided(nowNanos) && score.sample().attempts() >= SMALLEST_SAMPLE)
                 .toList();

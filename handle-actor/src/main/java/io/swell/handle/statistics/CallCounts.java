@@ -1,4 +1,4 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 import java.util.concurrent.atomic.LongAdder;
 
@@ -8,7 +8,7 @@ public final class CallCounts {
     private final LongAdder ended = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
-    void count(boolean hasFailed) {
+    public void count(boolean hasFailed) {
         ended.increment();
         if (hasFailed) {
             failed.increment();

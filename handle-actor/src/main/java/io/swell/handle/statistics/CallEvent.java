@@ -1,4 +1,4 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 /** Something that a handle did to protect a call or its deployment. Counted for metrics and the page. */
 public enum CallEvent {

@@ -1,4 +1,4 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
  * Limits the retries and hedges of one process to a share of its calls in the last ten seconds, plus ten a second, so that they
  * cannot multiply an overload. Thread-safe.
  */
-final class RetryBudget {
+public final class RetryBudget {
 
     private static final int SECONDS = 10;
 
@@ -23,7 +23,7 @@ final class RetryBudget {
     private volatile long second = Long.MIN_VALUE;
 
     /** Counts a call. Takes a lock only once a second. */
-    void deposit(long nowNanos) {
+    public void deposit(long nowNanos) {
         if (secondOf(nowNanos) > second) {
             advance(nowNanos);
         }
@@ -31,7 +31,7 @@ final class RetryBudget {
     }
 
     /** Counts a retry if the budget has room for it. A share of 0 allows none. */
-    synchronized boolean withdraw(double share, long nowNanos) {
+    public synchronized boolean withdraw(double share, long nowNanos) {
         advance(nowNanos);
         double allowed = share * Arrays.stream(calls).sum() + FREE_PER_SECOND * SECONDS;
         if (share == 0 || Arrays.stream(retries).sum() + 1 > allowed) {

@@ -1,4 +1,4 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 /**
  * Decides which calls of this process go to replicas whose configuration is tried: at most their share of all calls,
@@ -22,12 +22,12 @@ public final class CallShare {
     }
 
     /** Whether the next call should go to a tried replica. */
-    synchronized boolean isDue() {
+    public synchronized boolean isDue() {
         return owed + share >= 1;
     }
 
     /** Counts a call that was sent to a replica. */
-    synchronized void given(boolean wasTried) {
+    public synchronized void given(boolean wasTried) {
         owed = Math.min(LARGEST_DEBT, owed + share) - (wasTried ? 1 : 0);
     }
 }

@@ -1,4 +1,4 @@
-package io.swell.handle.routing;
+package io.swell.handle.statistics;
 
 import io.swell.shared.load.WaitHistogram;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  * for streams and for callers that gave up. Figures are as of the last {@link #review}, and 0 while too little is known.
  * Percentiles are rounded up to the buckets of {@link WaitHistogram}. Thread-safe.
  */
-final class ResponseTimes {
+public final class ResponseTimes {
 
     /** Fewer answers have no 95th percentile. */
     private static final int FEWEST = 20;
@@ -19,6 +19,9 @@ final class ResponseTimes {
     private static final int REMEMBERED = 400;
 
     private static final long HALF_LIFE_NANOS = Duration.ofMinutes(2).toNanos();
+
+    /** The end of the last bucket: decades, yet small enough to be multiplied. */
+    private static final long UNBOUNDED_NANOS = Long.MAX_VALUE / 8;
 
     private final int[] recent = new int[WaitHistogram.BUCKETS];
 
@@ -36,7 +39,7 @@ final class ResponseTimes {
     private volatile long hedgeNanos;
     private volatile long meanSlotNanos;
 
-    synchronized void answered(long tookNanos, long nowNanos) {
+    public synchronized void answered(long tookNanos, long nowNanos) {
         int bucket = WaitHistogram.bucket(tookNanos);
         recent[bucket]++;
         latest[bucket]++;
@@ -45,40 +48,40 @@ final class ResponseTimes {
     }
 
     /** A hedge was answered first. Without these attempts, the percentile would fall with each hedge. */
-    synchronized void overtaken(long afterNanos) {
+    public synchronized void overtaken(long afterNanos) {
         recent[WaitHistogram.bucket(afterNanos)]++;
     }
 
-    synchronized void slotUsed(long forNanos) {
+    public synchronized void slotUsed(long forNanos) {
         slotsUsed++;
         slotNanos += (double) forNanos;
     }
 
     /** All answers so far. */
-    synchronized long answers() {
+    public synchronized long answers() {
         return answers;
     }
 
-    long medianNanos() {
+    public long medianNanos() {
         return medianNanos;
     }
 
     /** The 95th percentile of the latest answers only, so that it follows a change within seconds. */
-    long slowNanos() {
+    public long slowNanos() {
         return slowNanos;
     }
 
     /** 0 for no hedging. */
-    long hedgeNanos() {
+    public long hedgeNanos() {
         return hedgeNanos;
     }
 
-    long meanSlotNanos() {
+    public long meanSlotNanos() {
         return meanSlotNanos;
     }
 
     /** Forgets {@link #slowNanos} if nothing has been answered since that time: it no longer describes the replicas. */
-    synchronized void doubtUnlessAnsweredSince(long sinceNanos) {
+    public synchronized void doubtUnlessAnsweredSince(long sinceNanos) {
         if (answeredNanos - sinceNanos < 0) {
             Arrays.fill(latest, 0);
             slowNanos = 0;
@@ -86,7 +89,7 @@ final class ResponseTimes {
     }
 
     /** Forgets all, since the replicas are others now. */
-    synchronized void forget() {
+    public synchronized void forget() {
         Arrays.fill(recent, 0);
         Arrays.fill(latest, 0);
         slotsUsed = 0;
@@ -94,7 +97,7 @@ final class ResponseTimes {
         slowNanos = 0;
     }
 
-    synchronized void review(OptionalInt hedgePercentile, long nowNanos) {
+    public synchronized void review(OptionalInt hedgePercentile, long nowNanos) {
         long halfLives = meanSlotNanos == 0 ? 0 : (nowNanos - halvedNanos) / HALF_LIFE_NANOS;
         if (halfLives > 0 || meanSlotNanos == 0) {
             halve((int) Math.min(halfLives, Integer.SIZE - 1), nowNanos);
@@ -127,7 +130,7 @@ final class ResponseTimes {
         while (rest >= counts[bucket]) {
             rest -= counts[bucket++];
         }
-        return bucket == counts.length - 1 ? Nanos.LONGEST / 4 : (long) (WaitHistogram.startMillis(bucket + 1) * 1e6);
+        return bucket == counts.length - 1 ? UNBOUNDED_NANOS : (long) (WaitHistogram.startMillis(bucket + 1) * 1e6);
     }
 
     private static long sum(int[] counts) {
