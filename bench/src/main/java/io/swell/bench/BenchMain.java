@@ -105,6 +105,7 @@ public final class BenchMain {
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
+        benches.put("node-planning", new NodePlanning());
         benches.put("simulation-speed", new SimulationSpeed());
         return benches;
     }

@@ -43,6 +43,7 @@ final class CheckCommand extends Subcommand {
     private List<String> findings(List<DeploymentConfig> deployments) {
         try {
             NodeSetup setup = NodeSetup.of(ConfigurationFile.read(file).config(), false, Optional.empty());
+            CheckedFiles.checkProviders(setup.pools(), setup.config());
             ClassLoader loader = Thread.currentThread().getContextClassLoader();
             return Stream.concat(
                             setup.findings().stream(),

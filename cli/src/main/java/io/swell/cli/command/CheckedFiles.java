@@ -1,12 +1,15 @@
 package io.swell.cli.command;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.controller.pools.NodeProviders;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import java.io.PrintStream;
@@ -47,7 +50,9 @@ final class CheckedFiles {
         }
         List<DeploymentConfig> deployments = settings.deployments();
         Map<String, Double> host = settings.replicaHost().resources().amounts();
-        deployments.forEach(deployment -> noteShortage(deployment, host, err));
+        deployments.stream()
+                .filter(deployment -> settings.nodePools().stream().noneMatch(pool -> fits(deployment, pool, host)))
+                .forEach(deployment -> noteShortage(deployment, host, err));
         return deployments;
     }
 
@@ -102,6 +107,24 @@ final class CheckedFiles {
                 .flatMap(named -> problemOf.apply(named.text()).stream()
                         .map(problem -> named.section() + "." + problem + " (" + named.origin() + ")"))
                 .toList();
+    }
+
+    /**
+     * Creates the provider of each pool, which checks its own settings.
+     *
+     * @throws InvalidConfiguration if one cannot be created
+     */
+    static void checkProviders(List<NodePoolConfig> pools, Config config) {
+        pools.stream().filter(pool -> !isElsewhere(pool.provider())).forEach(pool -> NodeProviders.check(pool, config));
+    }
+
+    /** What the pool does not declare is taken to be as on this host. */
+    private static boolean fits(DeploymentConfig deployment, NodePoolConfig pool, Map<String, Double> host) {
+        return deployment.resources().amounts().entrySet().stream()
+                .allMatch(need -> need.getValue()
+                        <= pool.resources()
+                                .amounts()
+                                .getOrDefault(need.getKey(), host.getOrDefault(need.getKey(), 0.0)));
     }
 
     /** Not an error, since other hosts may have more. */

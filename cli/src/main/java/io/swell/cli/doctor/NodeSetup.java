@@ -13,6 +13,7 @@ import io.swell.node.remoting.LateTermination;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
+import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.NearestKey;
 import io.swell.shared.transport.PayloadChannel;
@@ -77,6 +78,7 @@ public record NodeSetup(Config config, Optional<String> system) {
             findings.add("requests and responses above " + artery.getString("advanced.maximum-frame-size")
                     + " cannot be sent between nodes: add the settings of docs/calls.md#what-can-be-sent");
         }
+        findings.addAll(poolFindings());
         LateTermination.problem(artery).ifPresent(findings::add);
         if (roles().contains("replica")) {
             LeavingTime.problem(config).ifPresent(findings::add);
@@ -136,6 +138,27 @@ public record NodeSetup(Config config, Optional<String> system) {
                     + ", or --host of swell node");
         }
         return findings;
+    }
+
+    /** None if the settings under {@code swell} are wrong, which is reported elsewhere. */
+    public List<NodePoolConfig> pools() {
+        try {
+            return config.getObject("swell.node-pools").isEmpty()
+                    ? List.of()
+                    : SwellSettings.fromConfig(config).nodePools();
+        } catch (InvalidConfiguration | ConfigException e) {
+            return List.of();
+        }
+    }
+
+    private List<String> poolFindings() {
+        int most = pools().stream().mapToInt(NodePoolConfig::maxNodes).sum();
+        int size = most == 0 ? 1 : ClusterSettings.fromConfig(config).size();
+        return most < size
+                ? List.of()
+                : List.of("the pools may add " + most
+                        + " nodes to the others, but the times for removing lost nodes suit " + size
+                        + " in all: raise swell.cluster.size");
     }
 
     private List<String> roles() {

@@ -118,6 +118,20 @@ class UserClassesTest {
     }
 
     @Test
+    void checkCountsOnPoolsForResourcesAndComparesThemWithTheSizeOfTheCluster() throws IOException {
+        String pool =
+                "swell.deployments.paint.resources.gpu = 1\nswell.node-pools.gpu { resources { cpu = 2, gpu = 1 }, max-nodes = 8, provider = ";
+
+        assertThat(swell("", "check", config(pool + "external }"))).isEqualTo(ExitCode.OK);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .isEqualTo(
+                        "note: the pools may add 8 nodes to the others, but the times for removing lost nodes suit 5 in all: raise swell.cluster.size\n");
+
+        assertThat(swell("", "check", config(pool + "proceses }"))).isNotEqualTo(ExitCode.OK);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("(nearest: processes)");
+    }
+
+    @Test
     void decideUsesAPolicyOfTheUser() throws IOException {
         String config = config("seven { autoscaling { policy = acme.Seven, max-replicas = 9, upscale-delay = 0 } }");
         ClassLoader before = Thread.currentThread().getContextClassLoader();

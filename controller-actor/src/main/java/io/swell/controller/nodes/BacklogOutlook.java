@@ -50,14 +50,17 @@ final class BacklogOutlook {
     private double busySeconds;
     private double completions;
 
+    /** The first sample must be the first with a request. */
     void observe(Sample next) {
-        if (count > 0) {
-            Sample last = ago(0);
-            double ended = (double) (next.completions() - last.completions());
-            double kept = Math.exp(-ended / SERVED);
-            busySeconds = busySeconds * kept + (last.running() + next.running()) / 2.0 * seconds(last, next);
-            completions = completions * kept + ended;
+        while (count < FEWEST_FOR_RATE) {
+            samples[count] = new Sample(next.micros() - (FEWEST_FOR_RATE - count) * Times.SECOND, 0, 0, 0, 0);
+            count++;
         }
+        Sample last = ago(0);
+        double ended = (double) (next.completions() - last.completions());
+        double kept = Math.exp(-ended / SERVED);
+        busySeconds = busySeconds * kept + (last.running() + next.running()) / 2.0 * seconds(last, next);
+        completions = completions * kept + ended;
         samples[count % REMEMBERED] = next;
         count = count == 2 * REMEMBERED - 1 ? REMEMBERED : count + 1;
         waitingFor = next.waiting() > 0 ? Math.min(REMEMBERED, waitingFor + 1) : 0;
@@ -87,7 +90,7 @@ final class BacklogOutlook {
                 || !(isWorker || ReplicaNeed.isProportional(config.autoscaling()))) {
             return NO_LIMIT;
         }
-        if (completions < 1 || busySeconds == 0 || count <= FEWEST_FOR_RATE) {
+        if (completions < 1 || busySeconds == 0) {
             return waitingFor > 0 && waitingFor <= PATIENCE ? replicas : NO_LIMIT;
         }
         Sample now = ago(0);
@@ -98,7 +101,8 @@ final class BacklogOutlook {
         double perReplica =
                 isWorker ? config.maxOngoingRequests() : config.autoscaling().targetOngoingRequests();
         if (now.waiting() == 0) {
-            return WholeReplicas.up(Math.max(steady, now.running()) / perReplica);
+            boolean areLastOfBacklog = now.micros() - waitedMicros < (2 + 2 * service) * Times.SECOND;
+            return WholeReplicas.up(Math.max(steady, areLastOfBacklog ? 0 : now.running()) / perReplica);
         }
         double left = now.waiting() + (rate - now.running() / service) * start;
         if (left <= 0) {

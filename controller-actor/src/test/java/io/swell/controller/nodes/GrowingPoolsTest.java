@@ -106,7 +106,7 @@ class GrowingPoolsTest {
 
     @Test
     void stopsAtMaxNodesAndSaysSo() {
-        PooledCluster cluster = new PooledCluster(WEB).scale("web", 100_000).run(30);
+        PooledCluster cluster = new PooledCluster(WEB).scale("web", 1_000).run(30);
 
         assertThat(cluster.platform().orders).isEqualTo(5);
         assertThat(cluster.pool().troubles()).singleElement().asString().endsWith("nodes, but max-nodes is 5");

@@ -34,7 +34,7 @@ final class FaultCluster implements AutoCloseable {
     private static final int MOST_NODES = 10;
 
     private final String story;
-    private final String settings;
+    private String settings;
     /** In order, since the first nodes of a cluster usually have the lowest addresses. */
     private final List<Integer> ports =
             FreePorts.several(MOST_NODES).stream().sorted().toList();
@@ -58,6 +58,11 @@ final class FaultCluster implements AutoCloseable {
     FaultCluster withSeedNodes(int count) {
         seedNodes = count;
         return this;
+    }
+
+    /** Adds HOCON for the next nodes. */
+    void addSettings(String more) {
+        settings += "\n" + more;
     }
 
     /** Runs the next nodes from this class path, as of another version. */

@@ -12,9 +12,13 @@ import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,29 @@ class ClusterMetersTest {
         assertThat(decisions()).isEqualTo(5);
         meters.show(metrics(1, 6, "echo"));
         assertThat(decisions()).isEqualTo(6);
+    }
+
+    @Test
+    void showsTheWantedNodesOfEachPoolInsteadOfOneNumberForAll() {
+        ClusterMetrics plain = metrics(1, 3, "echo");
+        meters.show(plain);
+        assertThat(registry.get("swell.nodes.wanted").gauge().getId().getTags()).isEmpty();
+        meters.hide();
+
+        Usage none = Usage.of(0, 0, 0, Map.of(), 0, 0, 0, 0);
+        PoolStatus gpu = new PoolStatus("gpu", "external", 0, 9, 1, 7, 0, 0, "", List.of(), List.of(), none);
+        meters.show(new ClusterMetrics(
+                plain.term(),
+                0,
+                plain.nodes(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                Optional.of(new NodesStatus(List.of(gpu), List.of(), List.of()))));
+
+        assertThat(registry.get("swell.nodes.wanted").gauges()).hasSize(1);
+        assertThat(registry.get("swell.nodes.wanted").tag("pool", "gpu").gauge().value())
+                .isEqualTo(7);
     }
 
     /** @param number target of each deployment, and how often the controller has decided */

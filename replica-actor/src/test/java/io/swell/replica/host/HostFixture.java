@@ -18,6 +18,7 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.TestSystems;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -57,16 +58,24 @@ public final class HostFixture implements AutoCloseable {
     /** The replicas known to a controller that has received every report. */
     final Map<ReplicaId, HostedReplica> shown = new LinkedHashMap<>();
 
-    public final ActorRef<HostCommand> host = kit.spawn(ReplicaHostActor.create(
-            PROCESS,
-            SETTINGS,
-            new HandlerFactories(getClass().getClassLoader()).register(SUMMARIZER, this::nextHandler),
-            new ReplicaListener() {
-                @Override
-                public void changed(ReplicaId replica, Optional<ReplicaPhase> phase) {
-                    heard.add(phase.map(ReplicaPhase::name).orElse("ended"));
-                }
-            }));
+    public final ActorRef<HostCommand> host;
+
+    public HostFixture() {
+        this(SETTINGS);
+    }
+
+    HostFixture(ReplicaHostSettings settings) {
+        host = kit.spawn(ReplicaHostActor.create(
+                PROCESS,
+                settings,
+                new HandlerFactories(getClass().getClassLoader()).register(SUMMARIZER, this::nextHandler),
+                new ReplicaListener() {
+                    @Override
+                    public void changed(ReplicaId replica, Optional<ReplicaPhase> phase) {
+                        heard.add(phase.map(ReplicaPhase::name).orElse("ended"));
+                    }
+                }));
+    }
 
     private RequestHandler<?, ?> nextHandler(ReplicaContext context) {
         contexts.add(context);

@@ -1,0 +1,56 @@
+package io.swell.controller.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.testsupport.Seeds;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The control: the planner touches only the nodes of configured pools. */
+class WithoutPoolsTest {
+
+    private static final String DEPLOYMENTS =
+            "deployments { web.resources.cpu = 0.5, api {}, batch.resources.cpu = 2 }\n";
+
+    /** Targets change, updates run and nodes join, always with room for all. */
+    private static PooledCluster play(String pools, String poolOfHosts, boolean areOlder, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        PooledCluster cluster = new PooledCluster(DEPLOYMENTS + pools);
+        for (int step = 0; step < 12; step++) {
+            if (step < 2 || random.nextInt(4) == 0) {
+                SimulatedHost host =
+                        new SimulatedHost(poolOfHosts, "host-" + step, 1, new ResourceAmounts(Map.of("cpu", 16.0)));
+                host.isOlder = areOlder;
+                cluster.outside.add(host);
+            }
+            String name = List.of("web", "api", "batch").get(random.nextInt(3));
+            if (random.nextInt(4) == 0) {
+                cluster.update(name, "version-" + step);
+            }
+            cluster.run(1).scale(name, random.nextInt(7)).run(random.nextInt(70));
+        }
+        return cluster;
+    }
+
+    @Test
+    void replicasGetTheSameOrdersAsOnNodesOfVersion02() {
+        Seeds.check(10, random -> {
+            long seed = random.nextLong();
+            List<ReplicaOperation> before = play("", "", true, seed).orders;
+            PooledCluster naming = play("", "not-configured", false, seed);
+            PooledCluster unused =
+                    play("node-pools.general { resources.cpu = 4, max-nodes = 5, spare = 0 }", "", false, seed);
+
+            assertThat(naming.orders).isNotEmpty().isEqualTo(before);
+            assertThat(naming.commands).isEmpty();
+            assertThat(naming.scaler.planner().status()).isEmpty();
+            assertThat(naming.scaler.dueMicros()).isEqualTo(Long.MAX_VALUE);
+            assertThat(unused.orders).as("a pool that is not needed").isEqualTo(before);
+            assertThat(unused.platform().orders).isZero();
+        });
+    }
+}

@@ -1,0 +1,117 @@
+package io.swell.replica.host;
+
+import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINED;
+import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.DRAINING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.Done;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.replica.PromisedHandler;
+import io.swell.replica.TestSystems;
+import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.HostReport;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A host whose node belongs to a pool. */
+final class ReplicaHostPoolTest {
+
+    private static final ReplicaId A = TestSystems.replica("a");
+    private static final ReplicaHostSettings IN_POOL = new ReplicaHostSettings(
+            TestSystems.SETTINGS.resources(),
+            Duration.ofSeconds(1),
+            TestSystems.SETTINGS.dispatcher(),
+            Duration.ofMinutes(1),
+            "general",
+            "pod-1");
+
+    private final HostFixture fixture = new HostFixture(IN_POOL).introduced();
+    private final TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    private HostReport seal() {
+        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM));
+        return fixture.nextReport();
+    }
+
+    private PromisedHandler.Begun drainsAJobWithoutDeadline() {
+        PromisedHandler handler = PromisedHandler.started();
+        fixture.handlers.add(handler);
+        fixture.running(A)
+                .ref()
+                .tell(new ReplicaCommand.Execute(
+                        1,
+                        Payload.of("text"),
+                        Duration.ofDays(1),
+                        handle.getRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE));
+        PromisedHandler.Begun job = handler.nextBegun();
+        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true));
+        HostReport report = fixture.awaitPhases(Map.of(A, DRAINING));
+        fixture.acknowledge(report);
+        assertThat(report.node()).contains(new HostNode("general", "pod-1", false, true, 1));
+        return job;
+    }
+
+    @Test
+    void anEmptyHostSealsItselfAndStartsNothingAfterwards() {
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+
+        fixture.start(A);
+
+        assertThat(fixture.nextReport().replicas()).isEmpty();
+        assertThat(fixture.created).hasValue(0);
+    }
+
+    @Test
+    void aHostWithAReplicaRefusesToBeSealed() {
+        fixture.running(A);
+
+        assertThat(seal().node().orElseThrow().sealed()).isFalse();
+    }
+
+    @Test
+    void aJobOutlastsTheGracefulShutdownTimeout() {
+        PromisedHandler.Begun job = drainsAJobWithoutDeadline();
+
+        for (int i = 0; i < 5; i++) {
+            fixture.time.timePasses(TestSystems.GRACE);
+            fixture.letHostCatchUp();
+        }
+        job.promise().complete("done");
+
+        handle.expectMessageClass(HandleCommand.RequestCompleted.class);
+        fixture.awaitPhase(A, DRAINED);
+    }
+
+    @Test
+    void theDeadlineBeginsWhenTheNodeHasToEnd() {
+        drainsAJobWithoutDeadline();
+        fixture.host.tell(new ReplicaHostActor.Leave(
+                Duration.ofDays(1), fixture.kit.createTestProbe(Done.class).getRef()));
+        HostReport report = fixture.nextReport();
+        assertThat(report.node().orElseThrow().drainsWithoutDeadline()).isFalse();
+
+        handle.awaitAssert(Duration.ofSeconds(20), () -> {
+            fixture.time.timePasses(TestSystems.GRACE);
+            return handle.expectMessageClass(HandleCommand.RequestFailed.class, Duration.ofMillis(100));
+        });
+    }
+}
