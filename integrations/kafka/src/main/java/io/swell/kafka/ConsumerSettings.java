@@ -177,6 +177,11 @@ final class ConsumerSettings {
         return Collections.max(List.of(safe, interval.dividedBy(4)));
     }
 
+    /** A rebalance waits for members that are busy, and for those that have died. */
+    Duration longestJoin() {
+        return maxPollInterval().plusMillis(parsed.getInt(SESSION_TIMEOUT_MS_CONFIG));
+    }
+
     /** For how long after a commit no other member can have its partitions. */
     Duration lease() {
         return Collections.min(List.of(

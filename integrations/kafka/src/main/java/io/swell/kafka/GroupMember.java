@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,10 +57,8 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private long checkedNanos = System.nanoTime();
     private long renewedNanos = checkedNanos;
-
-    /** Since when it waits for an assignment; empty while it has one. */
-    private OptionalLong joiningNanos = OptionalLong.of(checkedNanos);
-
+    private long joinByNanos;
+    private boolean hasJoined;
     private boolean isClosing;
     private volatile @Nullable Throwable failure;
 
@@ -115,6 +112,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
 
     private void consume() {
         try {
+            extendTimeToJoin();
             consumer.subscribe(settings.topics(), this);
             while (!records.isOver()) {
                 fetch();
@@ -126,7 +124,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
                     checkedNanos = now;
                     notePositions();
                     commit();
-                    checkJoining(now);
+                    checkMembership(now);
                 }
             }
             commit(); // closing does not commit during a rebalance
@@ -201,6 +199,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
             consumer.commitSync(changed, lease);
             committed.putAll(changed);
             renewedNanos = now;
+            extendTimeToJoin();
             records.leaseUntil(now + lease.toNanos());
             if (!isClosing) {
                 failure = null;
@@ -211,6 +210,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
         } catch (CommitFailedException e) {
             records.endLease(); // the next poll reports the partitions as lost
         } catch (RetriableException e) {
+            extendTimeToJoin();
             if (failure == null) {
                 failure = new KafkaException("the broker does not confirm commits of group " + settings.group());
             }
@@ -235,17 +235,21 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
         return changed;
     }
 
-    /** A consumer that reaches no broker only logs that. A rebalance takes at most {@code max.poll.interval.ms}. */
-    private void checkJoining(long nowNanos) {
-        if (joiningNanos.isEmpty()) {
-            if (consumer.assignment().isEmpty()) {
-                failure = null;
-            }
-        } else if (failure == null
-                && nowNanos - joiningNanos.getAsLong()
-                        > settings.maxPollInterval().toNanos()) {
-            failure = new KafkaException("cannot join group " + settings.group() + " within max.poll.interval.ms");
+    /**
+     * A consumer that does not get into its group only logs that, so it is replaced after the longest time that a rebalance can take.
+     * One that waits for a broker to confirm its commits stays, with the offsets of its finished records.
+     */
+    private void checkMembership(long nowNanos) {
+        if (hasJoined && consumer.assignment().isEmpty()) {
+            extendTimeToJoin();
+            failure = null;
+        } else if (nowNanos - joinByNanos > 0) {
+            throw new KafkaException("no place in group " + settings.group() + " within max.poll.interval.ms");
         }
+    }
+
+    private void extendTimeToJoin() {
+        joinByNanos = System.nanoTime() + settings.longestJoin().toNanos();
     }
 
     /** The rebalance waits for running jobs, or the next owner would run them again. They are interrupted before the group gives up. */
@@ -261,7 +265,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
-        joiningNanos = OptionalLong.of(System.nanoTime());
+        hasJoined = false;
         if (!isClosing && records.isOver()) {
             throw new WakeupException(); // ends the poll before it joins again, since leaving would be a second
             // rebalance
@@ -271,7 +275,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
         records.endLease();
-        joiningNanos = OptionalLong.of(System.nanoTime());
+        hasJoined = false;
         drop(partitions);
     }
 
@@ -285,6 +289,6 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        joiningNanos = OptionalLong.empty();
+        hasJoined = true;
     }
 }

@@ -5,13 +5,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.kafka.Topic.Cluster;
+import io.swell.testsupport.FreePorts;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BrokerOutageIT {
+
+    @Test
+    void aConsumerThatNeverGetsIntoItsGroupIsReported() {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:" + FreePorts.one(),
+                "group.id",
+                "workers",
+                "key.deserializer",
+                StringDeserializer.class,
+                "value.deserializer",
+                StringDeserializer.class,
+                "heartbeat.interval.ms",
+                100,
+                "session.timeout.ms",
+                500,
+                "max.poll.interval.ms",
+                1_000);
+        try (Replica replica = new Replica(new KafkaQueue<>(settings, "jobs"))) {
+            eventually().untilAsserted(() -> assertThatThrownBy(replica::work)
+                    .hasRootCauseMessage("no place in group workers within max.poll.interval.ms"));
+        }
+    }
 
     @Test
     void beginsNoRecordWhileTheBrokerIsAwayAndGoesOnAfterwards(@TempDir Path folder) throws Exception {
