@@ -41,7 +41,7 @@ final class Kafka implements QueueKind {
 
     @Override
     public List<Load> loads() {
-        return List.of(new Load(1, 600_000), new Load(8, 600_000));
+        return List.of(new Load(1, 400_000), new Load(8, 400_000));
     }
 
     @Override

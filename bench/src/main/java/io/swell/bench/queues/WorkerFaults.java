@@ -189,6 +189,12 @@ public final class WorkerFaults implements Bench {
         private void await(String what, Callable<Boolean> condition) throws Exception {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (!condition.call()) {
+                for (Node node : nodes) {
+                    if (!node.jvm().isAlive()) {
+                        throw new BenchFailure(
+                                "a node has ended by itself\n" + node.jvm().tail());
+                    }
+                }
                 if (System.nanoTime() > deadline) {
                     throw new BenchFailure("timed out waiting for " + what + "\n"
                             + nodes.stream().map(node -> node.jvm().tail()).toList());
