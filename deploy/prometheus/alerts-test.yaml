@@ -142,3 +142,18 @@ tests:
           - { labels: '{alertname="SwellUnknownDeployment", job="staging"}', value: 1 }
           - { labels: '{alertname="SwellNodeSilent", job="staging"}', value: 1 }
           - { labels: '{alertname="SwellControllerLags", job="staging"}', value: 1 }
+
+  - name: a bottleneck is named by its kind, once it has lasted
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_bottleneck_behind_handler{job="live", deployment="orders"}', values: 1x30 }
+      - { series: 'swell_bottleneck_processors{job="live", deployment="orders"}', values: 0x30 }
+      - { series: 'swell_bottleneck_processors{job="live", deployment="search"}', values: 1x30 }
+      - { series: 'swell_bottleneck_processors{job="live", deployment="brief"}', values: 0x7 1x20 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="SwellBottleneckBehindHandler", job="live", deployment="orders"}', value: 1 }
+          - { labels: '{alertname="SwellProcessorsUsedUp", job="live", deployment="search"}', value: 1 }

@@ -31,13 +31,29 @@ groups:
           summary: Replicas of {{ $labels.deployment }} cannot start, or its policy cannot be used.
           description: Run "./swell status {{ $labels.deployment }}", which says why, and mend the handler or the configuration.
 
+      - alert: SwellBottleneckBehindHandler
+        expr: swell_bottleneck_behind_handler == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: More replicas of {{ $labels.deployment }} bring no more answers, since something behind its handler is full.
+          description: Run "./swell status {{ $labels.deployment }}" for the numbers. Widen that limit, or set stop-at-bottleneck to save the replicas.
+
+      - alert: SwellProcessorsUsedUp
+        expr: swell_bottleneck_processors == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Replicas of {{ $labels.deployment }} wait for a processor.
+          description: Run "./swell status {{ $labels.deployment }}". Add nodes, and declare in resources.cpu what a replica really uses.
+
       - alert: SwellPromiseBroken
         expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[10m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[10m])) > max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio)
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.deployment }} wait longer than slo.wait, more than slo.violations allows.'
-          description: Run "./swell explain {{ $labels.deployment }}". If it is at its maximum, raise max-replicas; if it is slow to grow, try a shorter upscale-delay on the live page.
+          description: Run "./swell explain {{ $labels.deployment }}". If it is at its maximum without a bottleneck, raise max-replicas; if it is slow to grow, try a shorter upscale-delay on the live page.
 
       - alert: SwellRequestsFail
         expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05

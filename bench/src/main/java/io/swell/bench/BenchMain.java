@@ -101,6 +101,7 @@ public final class BenchMain {
         benches.put("fail-over", new FailOver());
         benches.put("workers", new WorkerSpeed());
         benches.put("worker-faults", new WorkerFaults());
+        benches.put("full-database", new FullDatabase());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());

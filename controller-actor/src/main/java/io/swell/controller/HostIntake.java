@@ -54,6 +54,7 @@ final class HostIntake {
         boolean isHost = membership.isHost(message.process());
         if (isHost) {
             autoscaler.metrics().record(message);
+            message.use().ifPresent(use -> fleet.hostUsed(message.process(), use));
         }
         return isHost;
     }

@@ -34,6 +34,7 @@ import io.swell.node.requests.ServiceTimesActor;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
+import io.swell.replica.processors.ProcessGauge;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
@@ -195,6 +196,7 @@ public final class ProcessParts implements HandleRegistry {
         Map<ActorRef<?>, String> needed =
                 new HashMap<>(Map.of(directory, "replica directory", pusher, "metrics pusher"));
         host.ifPresent(ref -> needed.put(ref, "replica host"));
+        host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(new ProcessGauge())));
         NodeHealth.get(system).needs(needed);
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);

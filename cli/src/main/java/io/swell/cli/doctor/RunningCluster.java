@@ -3,6 +3,7 @@ package io.swell.cli.doctor;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class RunningCluster {
         List<String> findings = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {
             health(deployment).ifPresent(findings::add);
+            bottleneck(deployment).forEach(findings::add);
             Matcher blocking = BLOCKING.matcher(deployment.reason());
             if (blocking.find()) {
                 findings.add("the handler of " + deployment.name() + " " + blocking.group()
@@ -43,6 +45,21 @@ public final class RunningCluster {
                         deployment -> findings.add(
                                 "the file declares " + deployment.id()
                                         + ", but the cluster does not have it: run swell apply, or restart the controller nodes with this file"));
+        return findings;
+    }
+
+    private static List<String> bottleneck(DeploymentView deployment) {
+        Performance recent = deployment.performance();
+        List<String> findings = new ArrayList<>();
+        if (recent != null && !recent.bottleneck().isEmpty()) {
+            String cure = recent.bottleneck().equals("processors")
+                    ? "add nodes, or give them more processors"
+                    : "widen that limit, or set autoscaling.stop-at-bottleneck = true to save the replicas";
+            findings.add(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
+        }
+        if (recent != null && !recent.cpuAdvice().isEmpty()) {
+            findings.add(deployment.name() + ": " + recent.cpuAdvice());
+        }
         return findings;
     }
 

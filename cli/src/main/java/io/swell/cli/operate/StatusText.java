@@ -5,6 +5,7 @@ import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -40,6 +41,17 @@ final class StatusText {
     static List<String> ofOne(DeploymentView deployment, ZoneId zone) {
         List<String> lines = new ArrayList<>(table(List.of(deployment), zone));
         lines.addAll(troubles(deployment));
+        Performance recent = deployment.performance();
+        if (recent != null && recent.answersPerSecond() > 0) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "response time: %s = %s waiting + %s at a replica; %.1f answers/s, %.1f at once",
+                    duration(recent.waitSeconds() + recent.workSeconds()),
+                    duration(recent.waitSeconds()),
+                    duration(recent.workSeconds()),
+                    recent.answersPerSecond(),
+                    recent.atOnce()));
+        }
         lines.add("why: " + deployment.reason());
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
@@ -77,7 +89,10 @@ final class StatusText {
             Observed observed = each.observed();
             table.row(
                     each.name(),
-                    each.health(),
+                    each.health().equals(DeploymentView.HEALTHY)
+                                    && !each.diagnosis().isEmpty()
+                            ? "bottleneck"
+                            : each.health(),
                     each.ongoing(),
                     each.queued(),
                     each.countDeadJobs(),
@@ -103,12 +118,25 @@ final class StatusText {
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             lines.add(deployment.name() + " is " + deployment.health() + ": " + deployment.detail());
         }
+        if (!deployment.diagnosis().isEmpty()) {
+            lines.add(deployment.name() + " has a bottleneck: " + deployment.diagnosis());
+        }
+        if (deployment.performance() != null
+                && !deployment.performance().cpuAdvice().isEmpty()) {
+            lines.add(deployment.name() + ": " + deployment.performance().cpuAdvice());
+        }
         if (ApplyText.isTried(deployment)) {
             lines.add(ApplyText.trying(deployment));
         } else if (ApplyText.isTakenBack(deployment)) {
             lines.add(ApplyText.takenBack(deployment));
         }
         return lines;
+    }
+
+    private static String duration(double seconds) {
+        return seconds >= 1
+                ? String.format(Locale.ROOT, "%.1f s", seconds)
+                : String.format(Locale.ROOT, seconds >= 0.01 || seconds < 5e-5 ? "%.0f ms" : "%.1f ms", 1e3 * seconds);
     }
 
     /** With one decimal; a dash if the policy has not answered yet. */

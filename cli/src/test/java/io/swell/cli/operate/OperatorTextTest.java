@@ -14,6 +14,7 @@ import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.OrderView;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.testsupport.RecordBuilder;
 import java.time.ZoneId;
 import java.util.List;
@@ -80,6 +81,27 @@ class OperatorTextTest {
                 .with("order", order)
                 .with("reason", "holds " + pending)
                 .build();
+    }
+
+    @Test
+    void statusNamesABottleneckAndDividesTheResponseTime() {
+        DeploymentView orders = RecordBuilder.of(DeploymentView.class)
+                .with("name", "orders")
+                .with("health", "healthy")
+                .with("observed", new Observed(20, 0, 0, 0))
+                .with(
+                        "performance",
+                        new Performance(77, 100, 0.25, 1.3, "behind-handler", "answers stayed", "declare more"))
+                .build();
+
+        List<String> lines = StatusText.ofOne(orders, BERLIN);
+
+        assertThat(lines.get(1)).matches("orders +bottleneck .*");
+        assertThat(lines)
+                .contains(
+                        "orders has a bottleneck: answers stayed",
+                        "orders: declare more",
+                        "response time: 1.6 s = 250 ms waiting + 1.3 s at a replica; 77.0 answers/s, 100.0 at once");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.swell.controller.bottleneck;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,16 +114,23 @@ public final class BottleneckWatch {
         return Optional.ofNullable(finding);
     }
 
+    /** The replicas that fill the bottleneck, with a margin; empty without one, or while it seems to have grown. */
+    public OptionalInt usefulReplicas(int slots) {
+        return finding == null || (experiment != null && experiment.hasShifted())
+                ? OptionalInt.empty()
+                : OptionalInt.of((int) Math.ceil(finding.knee() / slots) + 1);
+    }
+
     /** Null while no experiment runs. */
     public @Nullable Limit limit() {
         return experiment == null ? null : experiment.limit();
     }
 
-    /** The last 20 s or more; empty if they had no answer, or are long ago. */
+    /** The last 20 s or more; empty if no request ran in them, or they are long ago. */
     public Optional<Window> recent(long nowMicros) {
         Window recent = windows.lasting(RECENT_SECONDS);
         boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * RECENT_SECONDS;
-        return recent.answers() == 0 || isOld ? Optional.empty() : Optional.of(recent);
+        return recent.workedSeconds() == 0 || isOld ? Optional.empty() : Optional.of(recent);
     }
 
     /** When to watch again though no report comes, so that a finding ends with its load. */

@@ -55,6 +55,9 @@ final class Experiment {
     /** The latest time without a queue. */
     private Window calm = Window.EMPTY;
 
+    /** The latest time in which a try waited for its replicas. */
+    private Window awaiting = Window.EMPTY;
+
     private int tries;
     private boolean triedWithSuccess;
 
@@ -88,6 +91,10 @@ final class Experiment {
         return isOver;
     }
 
+    boolean hasShifted() {
+        return hasShifted;
+    }
+
     Window reference() {
         return reference;
     }
@@ -109,6 +116,14 @@ final class Experiment {
         if (calm.seconds() >= CALM_SECONDS) {
             isOver = !isLike(calm, reference); // the load has fallen, or the bottleneck is gone
             calm = Window.EMPTY;
+        }
+        if (phase == Limit.Phase.MORE && replicas <= enough) {
+            // No node is ordered for a try, unless the answers show that the bottleneck has changed.
+            awaiting = awaiting.plus(window);
+            if (awaiting.has(STEP_SECONDS, STEP_ANSWERS)) {
+                hasShifted |= !isLike(awaiting, reference);
+                awaiting = Window.EMPTY;
+            }
         }
         if (isOver || !hasSettled(window, replicas)) {
             return;

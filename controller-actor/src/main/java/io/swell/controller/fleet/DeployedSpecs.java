@@ -122,7 +122,8 @@ public final class DeployedSpecs {
                 config.handlerConfig(),
                 config.maxOngoingRequests(),
                 config.gracefulShutdownTimeout(),
-                config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L));
+                config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L),
+                config.resources().amounts().getOrDefault("cpu", 0.0));
     }
 
     /** The same object for all deployments with equal limits. */

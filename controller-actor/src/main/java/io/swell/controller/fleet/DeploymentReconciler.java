@@ -171,6 +171,9 @@ final class DeploymentReconciler {
      */
     private String shortage(Lacking lacking, Map<ResourceAmounts, String> full) {
         ReplicaTemplate template = lacking.deployment.template();
+        if (awaitsProcessors(lacking.deployment, template)) {
+            return "the processors of its nodes are used up, and no other node has room";
+        }
         String known = full.get(template.resources());
         String shortage = known == null ? lacking.placement.shortage() : known;
         Map<ProcessId, String> unable = hosts.unable(template.version());
@@ -307,12 +310,21 @@ final class DeploymentReconciler {
         deployment
                 .replicas(replica -> LongStart.SLOW.is(replica, now))
                 .forEach(replica -> slow.merge(replica.host().id(), 1, Integer::sum));
+        boolean avoidsUsedUp = awaitsProcessors(deployment, template);
         return new Placement(
-                hosts.all().stream().filter(host -> host.takesReplicas(version)).toList(),
+                hosts.all().stream()
+                        .filter(host -> host.takesReplicas(version) && !(avoidsUsedUp && host.isUsedUp()))
+                        .toList(),
                 template.resources(),
                 deployment.replicas(
                         replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
                 host -> deployment.backoff().failuresOn(host) + slow.getOrDefault(host, 0));
+    }
+
+    /** Whether a further replica waits for a new node, rather than join others that lack processors.  */
+    private boolean awaitsProcessors(DeploymentState deployment, ReplicaTemplate template) {
+        return hosts.supply().mayGrowFor(template.resources(), template.version())
+                && deployment.needsOtherProcessors(hosts);
     }
 
     private Replica newReplica(DeploymentState deployment, ReplicaTemplate template, Host host, long now) {

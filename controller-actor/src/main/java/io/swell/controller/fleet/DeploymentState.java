@@ -2,13 +2,17 @@ package io.swell.controller.fleet;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -433,5 +437,31 @@ final class DeploymentState {
             count += which.test(replica) ? 1 : 0;
         }
         return count;
+    }
+
+    /** Whether further replicas are of use only on hosts with free processors. Replacements and trials take any room. */
+    boolean needsOtherProcessors(Hosts hosts) {
+        return hosts.anyIsUsedUp()
+                && tried() == null
+                && count(replica -> replica.isServing()
+                                && (isOutdated(replica) || replica.host().isVacated()))
+                        == 0
+                && processors().isStarved();
+    }
+
+    /** What the hosts of its running replicas have measured. */
+    ProcessorUse processors() {
+        Map<Host, Integer> byHost = new HashMap<>();
+        replicas(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        ProcessorUse sum = new ProcessorUse(id());
+        byHost.forEach((host, count) -> {
+            HostUse use = host.use();
+            if (use == null) {
+                sum.add(count);
+            } else {
+                sum.add(count, use);
+            }
+        });
+        return sum;
     }
 }

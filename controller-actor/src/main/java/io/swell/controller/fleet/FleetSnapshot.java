@@ -4,9 +4,11 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
@@ -41,6 +43,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * One host.
      *
      * @param refusedVersions of which no replica can start there
+     * @param use as measured
      */
     public record HostState(
             ProcessId process,
@@ -50,7 +53,12 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             boolean reachable,
             ResourceAmounts resources,
             List<Held> replicas,
-            Set<String> refusedVersions) {
+            Set<String> refusedVersions,
+            Optional<HostUse> use) {
+
+        public boolean isUsedUp() {
+            return use.filter(HostUse::usedUp).isPresent();
+        }
 
         /** Whether a replica starts or runs there. */
         public boolean serves() {
@@ -74,6 +82,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * @param replacements further replicas that an update must start before it can drain old ones, and that found no room
      * @param canMove whether its replicas may be replaced elsewhere now: no update or trial runs, and starts succeed
      * @param lacksRoom whether a replica found no room
+     * @param isStarved whether further replicas need a node whose processors are not used up
      */
     public record Demand(
             DeploymentId deployment,
@@ -83,7 +92,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             int placed,
             int replacements,
             boolean canMove,
-            boolean lacksRoom) {
+            boolean lacksRoom,
+            boolean isStarved) {
 
         public int missing() {
             return Math.max(0, needed - placed) + replacements;
@@ -95,7 +105,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         List<Demand> demands = new ArrayList<>(deployments.size());
         for (DeploymentState deployment : deployments) {
             if (deployment.isDeployed() && deployment.hasTarget()) {
-                demands.add(demand(deployment, needed.applyAsInt(deployment.id()), now));
+                demands.add(demand(deployment, needed.applyAsInt(deployment.id()), hosts, now));
                 ReplicaTemplate tried = deployment.tried();
                 if (tried != null) {
                     demands.add(trial(deployment, tried));
@@ -110,7 +120,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 hosts.haveAllReported());
     }
 
-    private static Demand demand(DeploymentState deployment, int needed, long now) {
+    private static Demand demand(DeploymentState deployment, int needed, Hosts hosts, long now) {
         int placed = deployment.placed();
         int outdated = deployment.count(replica -> replica.isServing() && deployment.isOutdated(replica));
         int ending = deployment.count(
@@ -128,7 +138,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                         0,
                         Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending),
                 outdated == 0 && !fails && !isStuck && deployment.tried() == null,
-                deployment.pending() > 0);
+                deployment.pending() > 0,
+                deployment.needsOtherProcessors(hosts));
     }
 
     private static Demand trial(DeploymentState deployment, ReplicaTemplate tried) {
@@ -140,6 +151,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.triedReplicas(),
                 placed,
                 0,
+                false,
                 false,
                 false);
     }
@@ -157,6 +169,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 host.isReachable(),
                 host.resources(),
                 held,
-                Hosts.refusedBy(host));
+                Hosts.refusedBy(host),
+                Optional.ofNullable(host.use()));
     }
 }

@@ -7,11 +7,13 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class Host {
     private ResourceAmounts resources = ResourceAmounts.NONE;
     private boolean leaving;
     private @Nullable HostNode node;
+    private @Nullable HostUse use;
     private boolean closed;
     private boolean removable;
     private boolean reachable;
@@ -95,6 +98,20 @@ final class Host {
     /** Whether it is in a pool and cannot run the controller. Replicas are packed on such hosts. */
     boolean isRemovable() {
         return removable;
+    }
+
+    void setUse(@Nullable HostUse measured) {
+        use = measured;
+    }
+
+    /** Null before it has measured, and for a host of version 0.2. */
+    @Nullable
+    HostUse use() {
+        return use;
+    }
+
+    boolean isUsedUp() {
+        return use != null && use.usedUp();
     }
 
     void setClosed(boolean isClosed) {
@@ -207,7 +224,8 @@ final class Host {
     }
 
     HostStatus room() {
-        return new HostStatus(id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()));
+        return new HostStatus(
+                id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()), Optional.ofNullable(use));
     }
 
     boolean hasRoomFor(ResourceAmounts need) {

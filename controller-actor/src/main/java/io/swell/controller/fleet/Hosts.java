@@ -4,6 +4,7 @@ import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,10 @@ final class Hosts {
     private final Set<ProcessId> unreachable = new HashSet<>();
     private final Set<ProcessId> gone = new LinkedHashSet<>();
     private final Set<ProcessId> mayRunController = new HashSet<>();
+
+    /** Also of hosts whose first report is still to come. */
+    private final Map<ProcessId, HostUse> uses = new HashMap<>();
+
     private final long settledAtMicros;
     private NodeSupply supply = NodeSupply.NONE;
     private Map<String, Double> largest = Map.of();
@@ -119,8 +124,24 @@ final class Hosts {
         Host host = new Host(process, !unreachable.contains(process));
         hosts.values()
                 .forEach(other -> other.unable().keySet().forEach(version -> host.checked(Map.of(version, UNCHECKED))));
+        host.setUse(uses.get(process));
         hosts.put(process, host);
         return host;
+    }
+
+    /** Takes in what a host has measured, and returns whether its processors have become used up or free. */
+    boolean used(ProcessId process, HostUse use) {
+        HostUse before = isGone(process) ? use : uses.put(process, use);
+        Host host = hosts.get(process);
+        if (host != null) {
+            host.setUse(use);
+        }
+        return use.usedUp() != (before != null && before.usedUp());
+    }
+
+    /** Whether a host's processors are used up; if not, no deployment is starved. */
+    boolean anyIsUsedUp() {
+        return uses.values().stream().anyMatch(HostUse::usedUp);
     }
 
     /** Returns the host if it has reported and its reachability changed. */
@@ -141,6 +162,7 @@ final class Hosts {
     Host remove(ProcessId process) {
         unreachable.remove(process);
         mayRunController.remove(process);
+        uses.remove(process);
         gone.add(process);
         if (gone.size() > REMEMBERED_GONE) {
             gone.remove(gone.iterator().next());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses hosts for new replicas of one deployment. Of the hosts that can be reached, do not leave and have room, it
  * takes the one with the fewest recent failed or long starts of the deployment: a broken host is also the emptiest one,
- * which would be chosen for ever. Then come hosts that stay anyway, over which replicas are spread: the one with the
+ * which would be chosen for ever. Hosts whose processors are used up come last. Otherwise first come hosts that stay anyway, over which replicas are spread: the one with the
  * fewest of its replicas, then with most room, then the first in order. Nodes of pools come last, by {@link Packing}.
  */
 final class Placement {
@@ -35,6 +35,7 @@ final class Placement {
         this.need = need;
         placed.forEach(replica -> replicas.merge(replica.host().id(), 1, Integer::sum));
         this.order = Comparator.<Host>comparingInt(host -> failuresOn.applyAsInt(host.id()))
+                .thenComparing(Host::isUsedUp)
                 .thenComparingLong(host -> host.isRemovable() ? packingRank(host) : -1)
                 .thenComparingInt(host -> replicas.getOrDefault(host.id(), 0))
                 .thenComparing(Comparator.comparingDouble((Host host) -> host.roomFor(need))

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.FleetView.ReplicaCounts;
@@ -8,6 +9,7 @@ import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -194,6 +196,19 @@ public final class ReplicaFleet {
     public boolean awaitsNode(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
         return state != null && RollingUpdate.awaitsNode(state, hosts);
+    }
+
+    /** Takes in what a host has measured. */
+    public void hostUsed(ProcessId process, HostUse use) {
+        if (hosts.used(process, use)) {
+            attention.touchUnplaced();
+        }
+    }
+
+    /** What the hosts of a deployment have measured. */
+    public ProcessorUse processors(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null ? new ProcessorUse(deployment) : state.processors();
     }
 
     /** Grows when a host joins, leaves, is sealed or is gone. */

@@ -8,6 +8,7 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +32,9 @@ final class Consolidation {
             .thenComparingInt(room -> host(room).replicas().size())
             .thenComparingDouble(room -> -requireNonNull(room.pool).config().pricePerHour())
             .thenComparing(room -> host(room).process(), Comparator.reverseOrder());
+
+    /** Share of a node's processors up to which replicas are moved to it. */
+    private static final double FULL = 0.85;
 
     private final Layout layout;
     private final Map<Pool, List<Surplus>> surplus = new HashMap<>();
@@ -96,6 +100,9 @@ final class Consolidation {
         List<Held> replicas = new ArrayList<>(host(from).replicas());
         replicas.removeIf(replica -> !replica.serving());
         replicas.sort(Comparator.comparingDouble(replica -> -from.shareOf(layout.shapes.of(replica.resources()))));
+        if (!hasProcessorsElsewhere(from)) {
+            return "the other nodes lack the processors that its replicas really use";
+        }
         boolean wasDestination = destinations.remove(from);
         List<Move> moves = new ArrayList<>();
         for (Held replica : replicas) {
@@ -116,6 +123,28 @@ final class Consolidation {
         }
         surplus.computeIfAbsent(pool, first -> new ArrayList<>()).add(new Surplus(host(from), planned));
         return "";
+    }
+
+    /** Declared resources may be too low. Packing by them alone would starve replicas, whose growth would add the node again. */
+    private boolean hasProcessorsElsewhere(Room from) {
+        double used = host(from).use().stream()
+                .flatMap(use -> use.deployments().stream())
+                .mapToDouble(HostUse.Share::cpu)
+                .sum();
+        return used == 0
+                || used
+                        <= destinations.stream()
+                                .filter(room -> room != from)
+                                .mapToDouble(Consolidation::spareCpu)
+                                .sum();
+    }
+
+    /** Unlimited for a node that does not measure. */
+    private static double spareCpu(Room room) {
+        return host(room)
+                .use()
+                .map(use -> use.usedUp() ? 0 : Math.max(0, FULL * use.processors() - use.cpu()))
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     private String move(Held replica, Room from, List<Move> moves) {

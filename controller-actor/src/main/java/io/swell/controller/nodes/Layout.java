@@ -40,6 +40,9 @@ final class Layout {
 
         int count;
 
+        /** Whether nodes whose processors are used up are of no use to them. */
+        boolean isStarved;
+
         Missing(Shape shape, String version, int count, String purpose) {
             this.shape = shape;
             this.version = version;
@@ -147,9 +150,10 @@ final class Layout {
                 .toList()) {
             Shape shape = shapes.of(demand.resources());
             int count = Math.max(0, demand.missing() - kept.getOrDefault(demand.deployment(), 0));
-            if (!place(
-                    new Missing(shape, demand.version(), count, "replicas of " + demand.deployment()),
-                    poolsFor(shape, demand.version()))) {
+            Missing missing = new Missing(shape, demand.version(), count, "replicas of " + demand.deployment());
+            List<Pool> pools = poolsFor(shape, demand.version());
+            missing.isStarved = demand.isStarved() && !pools.isEmpty();
+            if (!place(missing, pools)) {
                 misfits.add(demand);
             }
         }
@@ -192,7 +196,13 @@ final class Layout {
      * @return false if some are left, and there is no such pool
      */
     boolean place(Missing missing, List<Pool> pools) {
-        fill(open, missing);
+        fill(
+                missing.isStarved
+                        ? open.stream()
+                                .filter(room -> !requireNonNull(room.host).isUsedUp())
+                                .toList()
+                        : open,
+                missing);
         while (missing.count > 0) {
             Room room = best(closed, missing.shape, missing.version, null);
             if (room == null) {

@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.bottleneck.Bottleneck;
+import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -16,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -92,7 +96,7 @@ public final class NodeScaler {
      * caller carries out {@link NodeCommand.Seal} and {@link NodeCommand.Call}.
      */
     public List<NodeCommand> plan(long nowMicros) {
-        fleet.forgoUnneeded(id -> autoscaler.of(id).need().replicas());
+        fleet.forgoUnneeded(id -> need(id).replicas());
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();
         }
@@ -147,12 +151,27 @@ public final class NodeScaler {
         }
     }
 
+    /** A bottleneck behind the handler needs no room beyond the replicas that run, or that fill it. */
+    private ReplicaNeed need(DeploymentId id) {
+        ReplicaNeed need = autoscaler.of(id).need();
+        BottleneckWatch watch = autoscaler.of(id).bottleneck();
+        DeploymentConfig config = specs.config(id);
+        OptionalInt useful = config == null ? OptionalInt.empty() : watch.usefulReplicas(config.maxOngoingRequests());
+        if (useful.isEmpty()
+                || !Bottleneck.of(watch.finding(), fleet.processors(id))
+                        .equals(Optional.of(Bottleneck.BEHIND_HANDLER))) {
+            return need;
+        }
+        int most = Math.max(useful.getAsInt(), fleet.running(id));
+        return new ReplicaNeed(Math.max(need.least(), Math.min(need.replicas(), most)), need.least());
+    }
+
     private int toBuyFor(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
         if (config == null || !config.hosted()) {
             return 0;
         }
-        ReplicaNeed need = autoscaler.of(id).need();
+        ReplicaNeed need = need(id);
         BacklogOutlook outlook = outlooks.get(id);
         int running = fleet.running(id);
         if (outlook == null || need.replicas() <= running) {

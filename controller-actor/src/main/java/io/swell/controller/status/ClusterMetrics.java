@@ -1,6 +1,7 @@
 package io.swell.controller.status;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.fleet.NodeDemand;
@@ -55,6 +56,7 @@ public record ClusterMetrics(
      * @param isHealthy false if its replicas cannot start, or its policy cannot be used
      * @param promised share of its requests that may be late; empty without a promise
      * @param queue of a worker or scale target
+     * @param bottleneck what keeps more replicas from helping
      */
     public record OfDeployment(
             DeploymentId deployment,
@@ -65,7 +67,8 @@ public record ClusterMetrics(
             int pending,
             boolean isHealthy,
             OptionalDouble promised,
-            QueueLimits queue) {}
+            QueueLimits queue,
+            Optional<Bottleneck> bottleneck) {}
 
     /** Why a target changed, and in which direction. */
     public record Cause(DecisionReason reason, boolean isUp) {}

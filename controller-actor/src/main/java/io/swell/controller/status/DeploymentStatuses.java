@@ -1,5 +1,8 @@
 package io.swell.controller.status;
 
+import io.swell.controller.bottleneck.Bottleneck;
+import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DeploymentScaler;
@@ -15,6 +18,7 @@ import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +77,25 @@ final class DeploymentStatuses {
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
                 Optional.of(why),
-                scaler.queue().deadJobs().orElse(0));
+                scaler.queue().deadJobs().orElse(0),
+                performance(config, scaler.bottleneck(), nowMicros));
+    }
+
+    private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {
+        return watch.recent(nowMicros).map(recent -> {
+            ProcessorUse use = fleet.processors(config.id());
+            Optional<Bottleneck> bottleneck = Bottleneck.of(watch.finding(), use);
+            return new Performance(
+                    recent.rate(),
+                    recent.atOnce(),
+                    recent.answers() == 0 ? 0 : recent.waiting(),
+                    recent.answers() == 0 ? 0 : recent.work(),
+                    bottleneck.map(Bottleneck::code).orElse(""),
+                    bottleneck
+                            .map(found -> BottleneckText.of(found, watch.finding(), use))
+                            .orElse(""),
+                    BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)));
+        });
     }
 
     static Availability availability(FleetView view) {

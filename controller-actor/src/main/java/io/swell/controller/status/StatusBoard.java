@@ -1,5 +1,6 @@
 package io.swell.controller.status;
 
+import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -162,7 +163,8 @@ public final class StatusBoard {
                 config.autoscaling().sloWait().isEmpty()
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
-                autoscaler.of(id).queue());
+                autoscaler.of(id).queue(),
+                Bottleneck.of(autoscaler.of(id).bottleneck().finding(), fleet.processors(id)));
     }
 
     /** How a deployment is configured now. */

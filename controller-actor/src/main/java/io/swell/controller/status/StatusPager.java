@@ -20,6 +20,7 @@ final class StatusPager {
     private static final int BYTES_PER_DEPLOYMENT = 370;
     private static final int BYTES_PER_DECISION = 70;
     private static final int BYTES_PER_EXPLANATION = 100;
+    private static final int BYTES_PER_PERFORMANCE = 220;
     private static final int BYTES_PER_PROCESS = 70;
     private static final int BYTES_PER_HOST = 3;
 
@@ -118,6 +119,9 @@ final class StatusPager {
                 + utf8(status.policy())
                 + utf8(status.reason())
                 + bytes(status.explanation())
+                + status.performance()
+                        .map(it -> BYTES_PER_PERFORMANCE + utf8(it.diagnosis()) + utf8(it.cpuAdvice()))
+                        .orElse(0)
                 + bytesOfDecisions(status);
     }
 

@@ -54,6 +54,7 @@ final class PooledCluster {
     double nodeSeconds;
     ReplicaFleet fleet;
     NodeScaler scaler;
+    Autoscaler autoscaler;
 
     private final SwellSettings settings;
     private final DeployedSpecs specs;
@@ -62,7 +63,7 @@ final class PooledCluster {
     private final List<Delayed> calls = new ArrayList<>();
     private final Set<SimulatedHost> everyHost = new HashSet<>();
     private final Set<ProcessId> members = new HashSet<>();
-    private Autoscaler autoscaler;
+
     private int replicasNamed;
 
     /** @param hocon the content of {@code swell} */

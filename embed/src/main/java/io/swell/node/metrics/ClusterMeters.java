@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
+import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.status.ClusterMetrics;
@@ -67,6 +68,14 @@ final class ClusterMeters {
             new DeploymentFigure(
                     "swell.replicas.target", "Replicas that the deployment should have.", OfDeployment::target),
             new DeploymentFigure("swell.replicas.pending", "Replicas that fit on no node.", OfDeployment::pending),
+            new DeploymentFigure(
+                    "swell.bottleneck.processors",
+                    "1 while the processors of its nodes limit the deployment, or 0.",
+                    deployment -> has(deployment, Bottleneck.PROCESSORS)),
+            new DeploymentFigure(
+                    "swell.bottleneck.behind.handler",
+                    "1 while something behind the handler limits the deployment, or 0.",
+                    deployment -> has(deployment, Bottleneck.BEHIND_HANDLER)),
             new DeploymentFigure(
                     "swell.deployment.healthy",
                     "1, or 0 if replicas cannot start or the policy cannot be used.",
@@ -196,6 +205,10 @@ final class ClusterMeters {
                 .mapToDouble(PoolStatus::wanted)
                 .findFirst()
                 .orElse(Double.NaN);
+    }
+
+    private static double has(OfDeployment deployment, Bottleneck bottleneck) {
+        return deployment.bottleneck().filter(bottleneck::equals).isPresent() ? 1 : 0;
     }
 
     private static double value(DeploymentFigure figure, @Nullable OfDeployment deployment) {

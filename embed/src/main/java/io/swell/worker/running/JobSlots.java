@@ -48,7 +48,12 @@ final class JobSlots<J> {
     }
 
     synchronized int free() {
-        return site.slots() - running.size();
+        return slots() - running.size();
+    }
+
+    /** Fewer while the host protects its processors, but never none: the replica may own partitions. */
+    private int slots() {
+        return Math.min(site.slots(), Math.max(1, site.gauge().allowed()));
     }
 
     synchronized boolean isEmpty() {
@@ -57,7 +62,7 @@ final class JobSlots<J> {
 
     /** Whether a job may pass its slot on to another. */
     boolean isOpen() {
-        return isOpen;
+        return isOpen && site.gauge().ongoing() <= slots();
     }
 
     void close() {

@@ -148,7 +148,8 @@ class ManagementEndpointTest {
                         "decisions",
                         "applied",
                         "explanation",
-                        "deadJobs");
+                        "deadJobs",
+                        "performance");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -131,7 +131,8 @@ class ClusterMetersTest {
                                 0,
                                 true,
                                 OptionalDouble.empty(),
-                                QueueLimits.NONE))
+                                QueueLimits.NONE,
+                                Optional.empty()))
                         .toList(),
                 List.of(
                         new ProcessView(new ProcessId("10.0.0.1:25520", 1), ProcessView.State.REPORTING, 2_000_000, 1),

@@ -71,7 +71,8 @@ final class ClusterNodes {
                             process == null || process.reportAgeMillis() < 0 ? null : process.reportAgeMillis() / 1e3,
                             host == null ? null : host.replicas(),
                             host == null ? List.of() : room(host),
-                            deployments.getOrDefault(address, List.of()));
+                            deployments.getOrDefault(address, List.of()),
+                            host == null ? null : host.use().orElse(null));
                 })
                 .sorted(Comparator.comparing(NodeView::address))
                 .toList();

@@ -10,6 +10,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.Advisor;
 import io.swell.simulator.replay.Comparison;
@@ -94,9 +95,12 @@ final class WhatIf {
     }
 
     private CompletionStage<Replayer> replayer(DeploymentId deployment) {
-        CompletionStage<Long> appliedMillis = controller
-                .deployment(deployment)
-                .thenApply(found -> found.flatMap(DeploymentStatus::applied)
+        CompletionStage<Optional<DeploymentStatus>> status = controller.deployment(deployment);
+        CompletionStage<String> bottleneck = status.thenApply(found -> found.flatMap(DeploymentStatus::performance)
+                        .map(Performance::diagnosis)
+                        .orElse(""))
+                .exceptionally(failure -> "");
+        CompletionStage<Long> appliedMillis = status.thenApply(found -> found.flatMap(DeploymentStatus::applied)
                         .map(applied -> applied.at())
                         .orElse(0L))
                 .exceptionally(failure -> Long.MAX_VALUE);
@@ -107,7 +111,8 @@ final class WhatIf {
                     RequestLimit limit =
                             new RequestLimit(RequestLimit.ofProcess().most() / 4);
                     return new Replayer(remembered.load(limit), present, settings, applied <= remembered.startMillis());
-                }));
+                }))
+                .thenCombine(bottleneck, Replayer::withBottleneck);
     }
 
     private CompletionStage<DeploymentConfig> configuration(DeploymentId deployment) {

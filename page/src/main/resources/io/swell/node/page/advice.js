@@ -1,6 +1,6 @@
 // Shows the settings that would have done better in the last hour.
 
-import { fill, h, say } from "./dom.js";
+import { fill, h, say, svg } from "./dom.js";
 import { count, percent } from "./format.js";
 import { ask } from "./live.js";
 
@@ -120,16 +120,4 @@ function curve({ present: { configured }, suggestions, tried }) {
  */
 function label(x, y, anchor, text) {
   return svg("text", { x, y, "text-anchor": anchor }, text);
-}
-
-/**
- * @param {string} tag
- * @param {Record<string, string | number>} attributes
- * @param {...import("./dom.js").Child} children
- */
-function svg(tag, attributes, ...children) {
-  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
-  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, String(value)));
-  fill(element, ...children);
-  return element;
 }

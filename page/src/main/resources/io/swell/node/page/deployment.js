@@ -4,8 +4,10 @@ import { ChartStack } from "./charts.js";
 import { fill, h, say } from "./dom.js";
 import { count, duration, moment, number, plural, unbroken } from "./format.js";
 import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "./history.js";
+import { knee } from "./knee.js";
 import { orders } from "./orders.js";
 import { requests } from "./requests.js";
+import { responses } from "./response.js";
 import { whatIf } from "./what-if.js";
 
 /** @typedef {import("./types.js").Detail} Detail */
@@ -16,6 +18,9 @@ const FEW = 6;
 
 /** Codes of decisions that an operator ordered. */
 const BY_HAND = ["paused", "scaled_by_hand"];
+
+/** Distances between the lines of a scale of seconds. */
+const TIME_STEPS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 300, 600];
 
 const RANGES = { "5 min": 300, "15 min": 900, "1 hour": 3600 };
 
@@ -50,6 +55,9 @@ export function deployment(name) {
   const places = h("ul", { class: "places" });
   const trouble = h("p", { class: "notice", hidden: true });
   const dead = h("p", { class: "notice", hidden: true });
+  const bottleneck = h("p", { class: "notice bottleneck", hidden: true });
+  const declare = h("p", { class: "change", hidden: true });
+  const throughput = knee();
   /** @type {import("./types.js").Played | null} */
   let played = null;
   const experiment = whatIf(name, (latestPlayed) => {
@@ -72,6 +80,15 @@ export function deployment(name) {
     },
     { keys: ["running", "waiting", "capacity"] },
   );
+  const response = stack.add(
+    "Response time, mean",
+    90,
+    {
+      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "working" },
+      working: { label: "at a replica", color: "--load", path: "line", fill: "--load-fill" },
+    },
+    { format: duration, steps: TIME_STEPS, keys: ["working", "waiting"] },
+  );
   const waiting = stack.add(
     "Wait for a replica",
     90,
@@ -82,7 +99,7 @@ export function deployment(name) {
     },
     {
       format: duration,
-      steps: [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 300, 600],
+      steps: TIME_STEPS,
       keys: ["p50", "p99", "promised"],
     },
   );
@@ -136,6 +153,7 @@ export function deployment(name) {
     h(
       "aside",
       {},
+      throughput.element,
       h("section", { class: "card" }, h("h2", {}, "Decisions"), decisions, more),
       notable.element,
       h("section", { class: "card places-card" }, h("h2", {}, "Where it runs"), places),
@@ -154,8 +172,10 @@ export function deployment(name) {
     ),
     trouble,
     dead,
+    bottleneck,
     h("p", { class: "verdict" }, outcome, reason),
     change,
+    declare,
     columns,
   );
 
@@ -185,6 +205,12 @@ export function deployment(name) {
     });
     /** @param {Column} values @param {Column} [drawn] */
     const series = (values, drawn = values) => ({ drawn, values, now: values.at(-1) });
+    const measured = responses(history);
+    response.set(at, {
+      waiting: series(held(measured.waiting), sum(measured.working, measured.waiting)),
+      working: series(held(measured.working)),
+    });
+    throughput.show(measured);
     const waited = at.map((time) => waitsAt(waits, time));
     waiting.element.hidden = waits.length === 0;
     waiting.set(at, {
@@ -286,6 +312,8 @@ export function deployment(name) {
     latest = detail;
     trouble.hidden = status !== null && status.detail === "";
     dead.hidden = !status?.deadJobs;
+    bottleneck.hidden = !status?.performance?.diagnosis;
+    declare.hidden = !status?.performance?.cpuAdvice;
     columns.hidden = status === null;
     if (!status) {
       say(trouble, `No deployment is named ${name}.`);
@@ -293,6 +321,8 @@ export function deployment(name) {
     }
     say(trouble, status.detail);
     say(dead, `${plural(status.deadJobs, "dead job")}. The queue keeps each with its error until you run it again or delete it.`);
+    fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
+    say(declare, sentence(status.performance?.cpuAdvice ?? ""));
     state.dataset.state = detail.state ?? "idle";
     say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · policy ${status.policy}`);
     const isShort = status.observed.running < status.target;

@@ -53,3 +53,17 @@ export function say(element, text) {
     element.textContent = text;
   }
 }
+
+/**
+ * An element of an SVG image.
+ *
+ * @param {string} tag
+ * @param {Record<string, string | number>} attributes
+ * @param {...Child} children
+ */
+export function svg(tag, attributes, ...children) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, String(value)));
+  fill(element, ...children);
+  return element;
+}

@@ -17,7 +17,7 @@ export function nodes() {
   const numbers = band();
   const body = h("div", { role: "rowgroup" });
   const about = h("p", { class: "about" });
-  const heads = ["Node", "Roles", "Last report", "Replicas", "Room in use", "Runs"];
+  const heads = ["Node", "Roles", "Last report", "Replicas", "Declared", "Measured", "Runs"];
   /** @type {Map<string, {element: HTMLElement, update: (node: ClusterNode) => void}>} */
   const rows = new Map();
 
@@ -93,8 +93,9 @@ function rowOf() {
   const report = h("span", { role: "cell", class: "report" });
   const replicas = h("span", { role: "cell", class: "replicas" });
   const room = h("span", { role: "cell", class: "room" });
+  const measured = h("span", { role: "cell", class: "room" });
   const runs = h("span", { role: "cell", class: "runs" });
-  const element = h("div", { class: "row", role: "row" }, h("span", { role: "cell", class: "name" }, dot, name), roles, report, replicas, room, runs);
+  const element = h("div", { class: "row", role: "row" }, h("span", { role: "cell", class: "name" }, dot, name), roles, report, replicas, room, measured, runs);
   let drawn = "";
 
   /** @param {ClusterNode} node */
@@ -107,7 +108,7 @@ function rowOf() {
       return;
     }
     drawn = key;
-    dot.dataset.state = node.state !== "up" ? "trouble" : isOld ? "late" : "steady";
+    dot.dataset.state = node.state !== "up" ? "trouble" : isOld || node.use?.usedUp ? "late" : "steady";
     dot.setAttribute("aria-label", node.state);
     fill(
       name,
@@ -123,6 +124,18 @@ function rowOf() {
       ...inUse(node.room).map(({ resource, used, all }) =>
         h("label", {}, `${resource} ${amount(used, all)} of ${amount(all, all)}`, h("progress", { value: used, max: all })),
       ),
+    );
+    const { use } = node;
+    fill(
+      measured,
+      use &&
+        h(
+          "label",
+          { class: use.usedUp && "bad" },
+          `cpu ${number(use.cpu)} of ${number(use.processors)}${use.usedUp ? ", used up" : ""}`,
+          h("progress", { value: use.cpu, max: use.processors }),
+        ),
+      use && h("label", {}, `heap ${count(use.heapMib)} of ${count(use.maxHeapMib)} MiB`, h("progress", { value: use.heapMib, max: use.maxHeapMib })),
     );
     const more = node.deployments.length - MOST_NAMES;
     fill(

@@ -10,7 +10,7 @@ import { draw, sparkline } from "./sparkline.js";
 
 const STATES = {
   trouble: "Replicas do not work or fit on no node",
-  late: "Requests are late, fail, or wait for more replicas than the target",
+  late: "Requests are late, fail, meet a bottleneck, or wait for more replicas than the target",
   held: "Scaled or paused by hand",
   scaling: "Scaling",
   steady: "Steady",

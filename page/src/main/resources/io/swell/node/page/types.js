@@ -69,7 +69,8 @@
  * @property {boolean} serves whether this page comes from there
  * @property {number | null} reportAge seconds since its last load report; null if it sends none
  * @property {number | null} replicas null if it runs none, or if no controller answers
- * @property {Room[]} room
+ * @property {Room[]} room as declared
+ * @property {{processors: number, cpu: number, usedUp: boolean, heapMib: number, maxHeapMib: number} | null} use as measured
  * @property {string[]} deployments
  */
 
@@ -96,6 +97,7 @@
  * @property {string} health
  * @property {string} detail
  * @property {number} deadJobs
+ * @property {{diagnosis: string, cpuAdvice: string} | null} performance
  * @property {number} ongoing
  * @property {number} queued
  * @property {number | null} desired

@@ -7,12 +7,14 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Adds up the metrics that a host's replicas record, by deployment and name, and knows what was sent. Only running
@@ -33,6 +35,7 @@ final class HostMetricsBook {
     private final ReplicaInventory inventory;
     private final long roundsUntilRepeated;
     private final Map<ReplicaId, ReplicaMetrics> recorded = new LinkedHashMap<>();
+    private final ReportedUse use = new ReportedUse();
     private Map<Key, MetricSum> told = Map.of();
     private long roundsSinceTold;
     private long sequence;
@@ -65,9 +68,14 @@ final class HostMetricsBook {
         return sums.equals(told) && roundsSinceTold < roundsUntilRepeated ? List.of() : tell(sums);
     }
 
-    /** The messages for a new controller; none if nothing was ever recorded. */
+    /** The messages for a new reading of the host's use; none if it is not due. */
+    List<HostMetrics> used(HostUse reading) {
+        return use.observe(reading) ? tell(sums()) : List.of();
+    }
+
+    /** The messages for a new controller; none if nothing was ever recorded or measured. */
     List<HostMetrics> everything() {
-        return begun ? tell(sums()) : List.of();
+        return begun || use.isKnown() ? tell(sums()) : List.of();
     }
 
     private Map<Key, MetricSum> sums() {
@@ -91,7 +99,13 @@ final class HostMetricsBook {
         List<List<MetricSum>> shares = shares(sums.values());
         List<HostMetrics> messages = new ArrayList<>(shares.size());
         for (List<MetricSum> share : shares) {
-            messages.add(new HostMetrics(process, sequence, messages.size(), shares.size(), share));
+            messages.add(new HostMetrics(
+                    process,
+                    sequence,
+                    messages.size(),
+                    shares.size(),
+                    share,
+                    messages.isEmpty() ? use.tell() : Optional.empty()));
         }
         return messages;
     }

@@ -6,6 +6,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.time.Duration;
 import java.util.OptionalInt;
@@ -20,7 +21,7 @@ public final class HostedEntry {
     public static final int LONGEST_DETAIL = 500;
 
     private final ReplicaId replica;
-    private final String version;
+    private final ReplicaSpec spec;
     private final ActorRef<ReplicaCommand> ref;
     private final RequestGauge gauge;
     private ReplicaPhase phase = ReplicaPhase.STARTING;
@@ -31,9 +32,9 @@ public final class HostedEntry {
     private boolean withoutDeadline;
     private boolean living = true;
 
-    HostedEntry(ReplicaId replica, String version, ActorRef<ReplicaCommand> ref, RequestGauge gauge) {
+    HostedEntry(ReplicaId replica, ReplicaSpec spec, ActorRef<ReplicaCommand> ref, RequestGauge gauge) {
         this.replica = replica;
-        this.version = version;
+        this.spec = spec;
         this.ref = ref;
         this.gauge = gauge;
     }
@@ -44,6 +45,14 @@ public final class HostedEntry {
 
     ActorRef<ReplicaCommand> ref() {
         return ref;
+    }
+
+    ReplicaSpec spec() {
+        return spec;
+    }
+
+    RequestGauge gauge() {
+        return gauge;
     }
 
     ReplicaPhase phase() {
@@ -160,6 +169,6 @@ public final class HostedEntry {
 
     HostedReplica toReport() {
         return new HostedReplica(
-                replica, version, phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle);
+                replica, spec.version(), phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle);
     }
 }

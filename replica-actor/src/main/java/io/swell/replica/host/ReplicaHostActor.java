@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.running.FailedStarts;
 import io.swell.replica.running.ReplicaActor;
 import io.swell.replica.running.ReplicaLog;
@@ -24,6 +25,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.Failures;
+import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HandlersChecked;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
 import io.swell.shared.protocol.HostCommand;
@@ -63,6 +65,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     /** Published on the event stream: the host is empty and stays so, and its node is about to be removed. */
     public record Sealed() {}
+
+    /** From now on the host measures its processors, reports their use, and protects them. */
+    public record Measure(ProcessGauge process) implements HostCommand.Local {}
+
+    private record CheckProcessors(HostProcessors processors) implements HostCommand.Local {}
 
     /** Time for interrupted code to clean up. */
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(5);
@@ -153,6 +160,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
+                .onMessage(Measure.class, this::onMeasure)
+                .onMessage(CheckProcessors.class, this::onCheckProcessors)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
@@ -197,7 +206,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                     order.spec().gracefulShutdownTimeout(),
                     System::nanoTime,
                     nanos -> listener.served(replica.deployment(), nanos));
-            inventory.add(new HostedEntry(replica, order.spec().version(), spawn(order, gauge), gauge));
+            inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge));
         }
         return reportChange(replica);
     }
@@ -396,6 +405,22 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             reportChange(entry.replica());
         });
         return answerIfLeft();
+    }
+
+    private Behavior<HostCommand> onMeasure(Measure order) {
+        double offered = settings.resources().amounts().getOrDefault("cpu", 0.0);
+        timers.startTimerWithFixedDelay(
+                CheckProcessors.class,
+                new CheckProcessors(new HostProcessors(order.process(), inventory, dispatchers, offered)),
+                HostProcessors.INTERVAL);
+        return this;
+    }
+
+    private Behavior<HostCommand> onCheckProcessors(CheckProcessors due) {
+        List<ControllerCommand.HostMetrics> messages =
+                metrics.used(due.processors().check());
+        link.controller().ifPresent(controller -> messages.forEach(controller::tell));
+        return this;
     }
 
     private Behavior<HostCommand> onReadMetrics() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The replicas of a host, and those that must never be started again. */
 final class ReplicaInventory {
@@ -41,6 +42,14 @@ final class ReplicaInventory {
         return entries.values().stream()
                 .filter(entry -> entry.replica().deployment().equals(deployment))
                 .toList();
+    }
+
+    /** The running replicas of these deployments. */
+    Map<DeploymentId, List<HostedEntry>> runningOf(Set<DeploymentId> deployments) {
+        return entries.values().stream()
+                .filter(entry -> entry.isRunning()
+                        && deployments.contains(entry.replica().deployment()))
+                .collect(Collectors.groupingBy(entry -> entry.replica().deployment()));
     }
 
     Collection<HostedEntry> all() {

@@ -24,6 +24,8 @@ public final class RequestGauge {
     private final CallingThread thread = new CallingThread();
     private final AtomicLong ended = new AtomicLong();
     private volatile int ongoing;
+    private volatile int allowed = Integer.MAX_VALUE;
+    private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
     private volatile long longestNanos;
 
@@ -57,6 +59,29 @@ public final class RequestGauge {
     public void has(int requests, long oldestBegunNanos) {
         oldestNanos = oldestBegunNanos;
         ongoing = requests;
+    }
+
+    public int ongoing() {
+        return ongoing;
+    }
+
+    /** Most requests that may run while the host protects its processors; may be 0. */
+    public int allowed() {
+        return allowed;
+    }
+
+    /** For the host. */
+    public void allow(int requests) {
+        boolean isMore = requests > allowed;
+        allowed = requests;
+        if (isMore) {
+            whenAllowedMore.run();
+        }
+    }
+
+    /** The action runs on the host's thread. */
+    void whenAllowedMore(Runnable action) {
+        whenAllowedMore = action;
     }
 
     /** A request has ended. */

@@ -53,7 +53,13 @@ final class RunningRequests {
         return !givenUp.isEmpty() && givenUp.remove(keyOf(execute));
     }
 
+    /** Within the limit that protects the host's processors. */
     int freeSlots() {
+        return Math.min(limit, gauge.allowed()) - requests.size() - unsentAnswers;
+    }
+
+    /** Without that limit, for calls in a cycle: the requests that have the slots wait for them. */
+    int freeOwnSlots() {
         return limit - requests.size() - unsentAnswers;
     }
 

@@ -24,6 +24,8 @@ final class ServedCalls implements Work {
         /** An answer that had to wait was sent. */
         ANSWER_SENT,
         HOLD_IS_OVER,
+        /** The host has raised its limit. */
+        MORE_ALLOWED,
         /** Follows the messages that had arrived when a long call of the handler returned. */
         AFTER_LONG_CALL
     }
@@ -81,6 +83,7 @@ final class ServedCalls implements Work {
     @Override
     public void begin() {
         context.getSelf().tell(mailbox);
+        site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
     }
 
     @Override
@@ -103,7 +106,7 @@ final class ServedCalls implements Work {
         } else if (message == Signal.ANSWER_SENT) {
             requests.answerSent();
             useFreeSlots();
-        } else if (message == Signal.HOLD_IS_OVER) {
+        } else if (message == Signal.HOLD_IS_OVER || message == Signal.MORE_ALLOWED) {
             useFreeSlots();
         } else if (message == Signal.AFTER_LONG_CALL) {
             blockingCalls.markerArrived();
@@ -135,12 +138,12 @@ final class ServedCalls implements Work {
 
     /** It does not wait in the line, since the requests that have the slots may wait for it. */
     private void admitInCycle(Execute execute, CallChain chain, long nowNanos) {
-        if (requests.freeSlots() <= 0 && !hasReportedCycle) {
+        if (requests.freeOwnSlots() <= 0 && !hasReportedCycle) {
             hasReportedCycle = true;
             host.accept(new ReplicaNews.InCycle(replica, chain.cycle()));
         }
         line.decline(execute.replyTo());
-        if (requests.freeSlots() > -chain.spareSlots()) {
+        if (requests.freeOwnSlots() > -chain.spareSlots()) {
             run(execute, nowNanos);
         } else {
             answers.refuse(execute, false, false);

@@ -29,7 +29,7 @@ final class HostMetricsBookTest {
 
     private ReplicaMetrics running(ReplicaId replica) {
         HostedEntry entry = new HostedEntry(
-                replica, "v1", TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge());
+                replica, TestSystems.spec(1), TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge());
         entry.started();
         inventory.add(entry);
         ReplicaMetrics metrics = new ReplicaMetrics(first -> {});
@@ -105,8 +105,8 @@ final class HostMetricsBookTest {
 
     @Test
     void metricsOfAStartingReplicaDoNotCountYet() {
-        inventory.add(
-                new HostedEntry(A, "v1", TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge()));
+        inventory.add(new HostedEntry(
+                A, TestSystems.spec(1), TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge()));
         ReplicaMetrics metrics = new ReplicaMetrics(first -> {});
         metrics.record("backlog", 1);
         book.begin(new ReplicaNews.Records(A, metrics));

@@ -18,7 +18,7 @@ final class HostedEntryTest {
 
     private final TestInbox<ReplicaCommand> ref = TestInbox.create();
     private final HostedEntry entry =
-            new HostedEntry(TestSystems.replica("a"), "v1", ref.getRef(), TestSystems.gauge());
+            new HostedEntry(TestSystems.replica("a"), TestSystems.spec(1), ref.getRef(), TestSystems.gauge());
 
     private ReplicaPhase phase() {
         return entry.toReport().phase();
@@ -50,7 +50,8 @@ final class HostedEntryTest {
 
     @Test
     void distinguishesAFailedStartFromACrash() {
-        HostedEntry other = new HostedEntry(TestSystems.replica("b"), "v1", ref.getRef(), TestSystems.gauge());
+        HostedEntry other =
+                new HostedEntry(TestSystems.replica("b"), TestSystems.spec(1), ref.getRef(), TestSystems.gauge());
         other.started();
 
         assertThat(entry.failed("no model")).isTrue();

@@ -50,6 +50,7 @@ public record ClusterStatus(
      * @param degraded whether some replicas do not work although the deployment is healthy
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
      * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
+     * @param performance empty without requests in the last minute, and from a controller of version 0.2
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -71,9 +72,10 @@ public record ClusterStatus(
             boolean degraded,
             Optional<AppliedStatus> applied,
             Optional<Explanation> explanation,
-            long deadJobs) {
+            long deadJobs,
+            Optional<Performance> performance) {
 
-        /** Without dead jobs. */
+        /** Without dead jobs and performance. */
         public DeploymentStatus(
                 DeploymentId deployment,
                 int queued,
@@ -114,7 +116,8 @@ public record ClusterStatus(
                     degraded,
                     applied,
                     explanation,
-                    0);
+                    0,
+                    Optional.empty());
         }
 
         /** Without an explanation. */
@@ -220,9 +223,29 @@ public record ClusterStatus(
                     degraded,
                     applied,
                     explanation,
-                    deadJobs);
+                    deadJobs,
+                    performance);
         }
     }
+
+    /**
+     * How a deployment has answered in the last 20 s or so, and what limits it. Times are means, and 0 without answers.
+     *
+     * @param atOnce requests at replicas
+     * @param waitSeconds for a replica
+     * @param workSeconds at a replica
+     * @param bottleneck {@code processors} or {@code behind-handler}; empty if nothing shows that more replicas would not help
+     * @param diagnosis the bottleneck in a sentence, with its numbers
+     * @param cpuAdvice what to declare, if replicas use far more than {@code resources.cpu}; otherwise empty
+     */
+    public record Performance(
+            double answersPerSecond,
+            double atOnce,
+            double waitSeconds,
+            double workSeconds,
+            String bottleneck,
+            String diagnosis,
+            String cpuAdvice) {}
 
     /**
      * A configuration that an operator applied.

@@ -14,6 +14,7 @@ import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
+import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
 import java.util.List;
@@ -158,12 +159,19 @@ public sealed interface ControllerCommand {
      * @param part number of this message in its round, from 0. Each is valid at once; when all have arrived, metrics
      *     that are in none have ended
      * @param parts number of messages in the round
+     * @param use of the host's processors and heap; in the first part only, and not from a host of version 0.2
      */
-    record HostMetrics(ProcessId process, long sequence, int part, int parts, List<MetricSum> metrics)
+    record HostMetrics(
+            ProcessId process, long sequence, int part, int parts, List<MetricSum> metrics, Optional<HostUse> use)
             implements ControllerCommand, WireMessage {
 
         /** Most parts; limits the memory that a broken sender can use. */
         private static final int MOST_PARTS = 10_000;
+
+        /** Without the use. */
+        public HostMetrics(ProcessId process, long sequence, int part, int parts, List<MetricSum> metrics) {
+            this(process, sequence, part, parts, metrics, Optional.empty());
+        }
 
         public HostMetrics {
             if (sequence < 1) {

@@ -76,6 +76,7 @@ public sealed interface HostCommand {
      * @param gracefulShutdownTimeout how long a draining replica may take
      * @param abandonedRequestMillis the replica is replaced if a request runs for so long after its caller has given
      *     up; 0 for never, also from older controllers
+     * @param cpu processors that the replica declares; 0 from a controller of version 0.2
      */
     record ReplicaSpec(
             String version,
@@ -83,7 +84,27 @@ public sealed interface HostCommand {
             String handlerConfig,
             int maxOngoingRequests,
             Duration gracefulShutdownTimeout,
-            long abandonedRequestMillis) {}
+            long abandonedRequestMillis,
+            double cpu) {
+
+        /** One that declares no processors. */
+        public ReplicaSpec(
+                String version,
+                String handler,
+                String handlerConfig,
+                int maxOngoingRequests,
+                Duration gracefulShutdownTimeout,
+                long abandonedRequestMillis) {
+            this(
+                    version,
+                    handler,
+                    handlerConfig,
+                    maxOngoingRequests,
+                    gracefulShutdownTimeout,
+                    abandonedRequestMillis,
+                    0);
+        }
+    }
 
     /** Messages of replicas and of the host itself. They never leave the JVM. */
     non-sealed interface Local extends HostCommand {}

@@ -1,7 +1,9 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What replica hosts offer and what is in use of it, as many hosts as fit a message.
@@ -17,6 +19,18 @@ public record HostsAnswer(List<HostStatus> hosts, boolean last) implements WireM
      * @param replicas number of replicas that take room on the host, in any phase
      * @param resources offered amounts, by name
      * @param free unused amounts; below 0 if the host offers less than its replicas use
+     * @param use as measured; empty for a host or from a controller of version 0.2
      */
-    public record HostStatus(String address, int replicas, Map<String, Double> resources, Map<String, Double> free) {}
+    public record HostStatus(
+            String address,
+            int replicas,
+            Map<String, Double> resources,
+            Map<String, Double> free,
+            Optional<HostUse> use) {
+
+        /** Without a measured use. */
+        public HostStatus(String address, int replicas, Map<String, Double> resources, Map<String, Double> free) {
+            this(address, replicas, resources, free, Optional.empty());
+        }
+    }
 }

@@ -65,6 +65,7 @@ class WireRoundTripTest {
 
     /** Parts that version 0.1 does not send. */
     private static final Map<Class<?>, List<String>> NEWER = Map.ofEntries(
+            Map.entry(ControllerCommand.HostMetrics.class, List.of("use")),
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
             Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
@@ -157,7 +158,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ControllerCommand$HostReport[process, base, sequence, part, parts, resources,"
                                 + " leaving, replicas, removed, host, node]",
-                        prefix + "ControllerCommand$HostMetrics[process, sequence, part, parts, metrics]",
+                        prefix + "ControllerCommand$HostMetrics[process, sequence, part, parts, metrics, use]",
                         prefix + "ControllerCommand$GetStatus[replyTo, from, decisions]",
                         prefix + "ControllerCommand$GetDeployment[deployment, replyTo]",
                         prefix + "ControllerCommand$GetConfiguration[deployment, replyTo]",

@@ -32,6 +32,7 @@ import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.ReplayHistory;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
@@ -118,7 +119,9 @@ final class WireSamples {
                         Long.MAX_VALUE,
                         2,
                         3,
-                        List.of(new MetricSum(ECHO, "queue-length", Integer.MAX_VALUE, -Double.MAX_VALUE))),
+                        List.of(new MetricSum(ECHO, "queue-length", Integer.MAX_VALUE, -Double.MAX_VALUE)),
+                        Optional.of(new HostUse(
+                                1.5, 1.4, true, 100, 400, List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8))))),
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),
                 new ControllerCommand.GetConfiguration(ECHO, reader),

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param process settings of the controller and of load reports
  * @param isUnchanged whether the deployment is known to have had the present configuration all the time
+ * @param bottleneck the deployment's present diagnosis; empty for none
  */
-public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged) {
+public record Replayer(
+        PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged, String bottleneck) {
 
     /** A longer wait counts as late if {@code slo.wait} is not set; about what a person notices. */
     private static final Duration USUAL_WAIT = Duration.ofMillis(500);
@@ -39,6 +41,16 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
 
     /** Multiples of the golden ratio spread the phase of load reports evenly over any number of draws. */
     private static final double PHASE_STEP = 0.618;
+
+    /** The same for a deployment with this diagnosis. */
+    public Replayer withBottleneck(String diagnosis) {
+        return new Replayer(load, present, process, isUnchanged, diagnosis);
+    }
+
+    /** For a deployment without a bottleneck. */
+    public Replayer(PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged) {
+        this(load, present, process, isUnchanged, "");
+    }
 
     /**
      * Plays the present configuration and another.
@@ -79,7 +91,9 @@ public record Replayer(PastLoad load, DeploymentConfig present, SwellSettings pr
                         .map(period -> startSecond + (long) period.from())
                         .toList(),
                 configuration,
-                Trust.of(load, configured, ranCost, ranLate, isUnchanged));
+                bottleneck.isEmpty()
+                        ? Trust.of(load, configured, ranCost, ranLate, isUnchanged)
+                        : Trust.atBottleneck(bottleneck));
     }
 
     Duration lateAfter() {

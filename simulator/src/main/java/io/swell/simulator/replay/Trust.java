@@ -81,6 +81,14 @@ public record Trust(String level, String sentence) {
                 start);
     }
 
+    /** A replay gives each request the time that it really took, however many run beside it. */
+    static Trust atBottleneck(String diagnosis) {
+        return new Trust(
+                NONE,
+                "This deployment has a bottleneck: " + diagnosis
+                        + ". A replay would promise answers that more replicas do not bring.");
+    }
+
     /** Whether figures about other settings mean anything. */
     public boolean allowsFigures() {
         return !level.equals(NONE);

@@ -182,6 +182,15 @@ class ReplayerTest {
     }
 
     @Test
+    void promisesNothingAtABottleneck() {
+        Replayer replayer = after(SECONDS).withBottleneck("answers stayed at 77/s");
+
+        assertThat(trust(replayer).allowsFigures()).isFalse();
+        assertThat(trust(replayer).sentence()).contains("answers stayed at 77/s");
+        assertThat(new Advisor(replayer).advise().suggestions()).isEmpty();
+    }
+
+    @Test
     void aMinuteOfLoadCannotTell() {
         assertThat(trust(after(60)).sentence()).startsWith("Too little load to tell");
         assertThat(new Advisor(after(60)).advise().suggestions()).isEmpty();

@@ -5,6 +5,7 @@ import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param applied about the applied configuration; null if the configuration comes from a file
  * @param explanation the parts of {@code reason}
  * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
+ * @param performance response time and bottleneck; null without requests in the last minute
  */
 public record DeploymentView(
         String name,
@@ -44,12 +46,18 @@ public record DeploymentView(
         List<Decision> decisions,
         @Nullable Applied applied,
         Explanation explanation,
-        @Nullable Long deadJobs) {
+        @Nullable Long deadJobs,
+        @Nullable Performance performance) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
         // absent in answers of version 0.1
         explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
+    }
+
+    /** Its bottleneck in a sentence; empty for none. */
+    public String diagnosis() {
+        return performance == null ? "" : performance.diagnosis();
     }
 
     /** {@code deadJobs}, or 0 if it is not known. */
@@ -142,7 +150,8 @@ public record DeploymentView(
                 status.decisions().stream().map(Decision::of).toList(),
                 status.applied().map(Applied::of).orElse(null),
                 status.explanation().orElse(Explanation.unknown(status.reason())),
-                status.deadJobs());
+                status.deadJobs(),
+                status.performance().orElse(null));
     }
 
     private static String health(DeploymentStatus status) {

@@ -1,5 +1,6 @@
 package io.swell.node.page.view;
 
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ public record NodesView(HeaderView header, List<NodeView> nodes) {
      * @param reportAge seconds since its last load report; null if none has come
      * @param replicas that use its resources; null if it hosts none, or if no controller answers
      * @param deployments names of those with replicas on this node
+     * @param use as measured; null if the node has not reported any
      */
     public record NodeView(
             String address,
@@ -25,7 +27,8 @@ public record NodesView(HeaderView header, List<NodeView> nodes) {
             @Nullable Double reportAge,
             @Nullable Integer replicas,
             List<Room> room,
-            List<String> deployments) {
+            List<String> deployments,
+            @Nullable HostUse use) {
 
         public static final String UP = "up";
     }

@@ -34,7 +34,7 @@ public record RowView(
         /** Cannot run, or lacks replicas that fit on no host. */
         TROUBLE,
         /**
-         * Misses its SLO, more than 1 % of its requests are late or fail, or more requests wait than run while it has
+         * Misses its SLO, has a bottleneck, more than 1 % of its requests are late or fail, or more requests wait than run while it has
          * fewer replicas than its policy wants.
          */
         LATE,
@@ -65,6 +65,7 @@ public record RowView(
      */
     public static RowView of(DeploymentView deployment, double rate, @Nullable Double late, double promised) {
         State state = state(deployment, late, promised);
+        String problem = state == State.TROUBLE ? deployment.detail() : deployment.diagnosis();
         return new RowView(
                 deployment.name(),
                 word(state),
@@ -75,11 +76,11 @@ public record RowView(
                 deployment.observed(),
                 late,
                 deployment.order(),
-                state == State.TROUBLE ? deployment.detail() : deployment.reason(),
-                state == State.TROUBLE
-                        ? deployment.detail()
-                        : dead(deployment.countDeadJobs())
-                                + deployment.explanation().summary());
+                problem.isEmpty() ? deployment.reason() : problem,
+                problem.isEmpty()
+                        ? dead(deployment.countDeadJobs())
+                                + deployment.explanation().summary()
+                        : problem);
     }
 
     private static String dead(long jobs) {
@@ -91,7 +92,9 @@ public record RowView(
         if (!deployment.health().equals(DeploymentView.HEALTHY) || replicas.pending() > 0) {
             return State.TROUBLE;
         }
-        if ((late != null && late > Math.max(promised, TOO_MANY)) || isHeldBack(deployment)) {
+        if ((late != null && late > Math.max(promised, TOO_MANY))
+                || isHeldBack(deployment)
+                || !deployment.diagnosis().isEmpty()) {
             return State.LATE;
         }
         if (deployment.order() != null) {

@@ -1,0 +1,73 @@
+package io.swell.controller.bottleneck;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the hosts of one deployment's running replicas have measured. */
+public final class ProcessorUse {
+
+    private final DeploymentId deployment;
+    private final List<HostUse> usedUp = new ArrayList<>(0);
+
+    private int replicas;
+    private int starved;
+    private int onBusyHosts;
+    private int measured;
+    private double cpu;
+    private int slotLimit;
+
+    public ProcessorUse(DeploymentId deployment) {
+        this.deployment = deployment;
+    }
+
+    /** Adds replicas on a host that reports no use. */
+    public void add(int count) {
+        replicas += count;
+    }
+
+    /** Adds the replicas on one host. */
+    public void add(int count, HostUse host) {
+        add(count);
+        double explained = 0;
+        for (HostUse.Share share : host.deployments()) {
+            explained += share.cpu();
+            if (share.deployment().equals(deployment)) {
+                measured += share.replicas();
+                cpu += share.cpu();
+                starved += share.starved() ? count : 0;
+                slotLimit += share.slotLimit();
+            }
+        }
+        if (host.usedUp()) {
+            usedUp.add(host);
+            onBusyHosts += explained < host.cpu() / 2 ? count : 0;
+        }
+    }
+
+    /** Whether the threads of most replicas compute much, and wait for a processor. */
+    public boolean isStarved() {
+        return starved > 0 && 2 * starved >= replicas;
+    }
+
+    /** Whether threads that Swell cannot assign, such as a handler's own pool, use up the hosts of most replicas. */
+    boolean hasBusyHosts() {
+        return onBusyHosts > 0 && 2 * onBusyHosts >= replicas;
+    }
+
+    /** Its hosts whose processors are used up. */
+    public List<HostUse> usedUp() {
+        return usedUp;
+    }
+
+    /** Processors that a replica uses, on average; 0 if that is too little to be reported. */
+    public double cpuPerReplica() {
+        return measured == 0 ? 0 : cpu / measured;
+    }
+
+    /** Requests at once that the hosts with a limit allow together; 0 if none has one. */
+    public int slotLimit() {
+        return slotLimit;
+    }
+}

@@ -1,0 +1,83 @@
+package io.swell.controller.status;
+
+import io.swell.controller.bottleneck.Bottleneck;
+import io.swell.controller.bottleneck.Finding;
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+
+/** A bottleneck in words, with the numbers that show it. */
+final class BottleneckText {
+
+    /** Answers that differ by less than this share have stayed. */
+    private static final double SAME = 0.15;
+
+    /** A replica uses far more than it declares from this factor on, if that is at least this many processors. */
+    private static final double FAR_MORE = 2;
+
+    private static final double NOTABLE_CPU = 0.1;
+
+    private BottleneckText() {}
+
+    static String of(Bottleneck bottleneck, Optional<Finding> finding, ProcessorUse use) {
+        String cause =
+                switch (bottleneck) {
+                    case PROCESSORS -> processors(use);
+                    case BEHIND_HANDLER ->
+                        "the limit is behind the handler, such as a database or a lock, so more replicas do not help";
+                };
+        return finding.map(found -> numbers(found) + "; ").orElse("") + cause;
+    }
+
+    private static String numbers(Finding finding) {
+        String before = number(finding.fewer().rate());
+        String after = number(finding.more().rate()) + "/s";
+        String answers = Math.abs(finding.gain() - 1) < SAME
+                ? "stayed at " + after
+                : (finding.gain() < 1 ? "fell from " : "rose only from ") + before + " to " + after;
+        return "from " + number(finding.fewer().atOnce()) + " to "
+                + number(finding.more().atOnce()) + " requests at once, answers " + answers + " and took "
+                + number(finding.slowdown()) + " times as long";
+    }
+
+    private static String processors(ProcessorUse use) {
+        List<HostUse> hosts = use.usedUp();
+        double used = hosts.stream().mapToDouble(HostUse::cpu).sum();
+        double all = hosts.stream().mapToDouble(HostUse::processors).sum();
+        return "the processors of " + (hosts.size() > 1 ? hosts.size() + " nodes" : "its node") + " are used up"
+                + (hosts.isEmpty() ? "" : " (Swell gets " + number(used) + " of " + number(all) + ")")
+                + ", so more replicas help only on other nodes"
+                + (use.slotLimit() == 0
+                        ? ""
+                        : "; at most " + use.slotLimit() + " requests begin at once to protect "
+                                + (hosts.size() > 1 ? "the nodes" : "the node"));
+    }
+
+    /** What to declare; empty unless replicas use far more. */
+    static String cpuAdvice(ProcessorUse use, double declared) {
+        double each = use.cpuPerReplica();
+        if (each < FAR_MORE * declared || each < NOTABLE_CPU) {
+            return "";
+        }
+        String enough = BigDecimal.valueOf(each)
+                .setScale(1, RoundingMode.UP)
+                .stripTrailingZeros()
+                .toPlainString();
+        return "each replica uses " + number(each) + " processors and declares " + number(declared)
+                + "; declare resources.cpu = " + enough + (use.isStarved() ? " or more" : "");
+    }
+
+    /** Two significant digits, or all before the point. */
+    private static String number(double value) {
+        return value >= 10
+                ? Long.toString(Math.round(value))
+                : BigDecimal.valueOf(value)
+                        .round(new MathContext(2))
+                        .stripTrailingZeros()
+                        .toPlainString();
+    }
+}

@@ -1,0 +1,73 @@
+package io.swell.controller.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.bottleneck.Bottleneck;
+import io.swell.controller.bottleneck.Finding;
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.bottleneck.Window;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BottleneckTextTest {
+
+    private static final DeploymentId ORDERS = new DeploymentId("orders");
+    private static final Optional<Finding> FLAT = Optional.of(new Finding(window(77, 10), window(77, 100)));
+
+    private static Window window(int rate, int atOnce) {
+        return new Window(20, 20L * rate, 20L * rate, 0, 20.0 * atOnce, false);
+    }
+
+    /** Two replicas on a host with two processors. */
+    private static ProcessorUse on(double cpu, HostUse.Share... shares) {
+        ProcessorUse use = new ProcessorUse(ORDERS);
+        use.add(2, new HostUse(2, cpu, cpu > 1.8, 100, 400, List.of(shares)));
+        return use;
+    }
+
+    private static String diagnosis(Optional<Finding> finding, ProcessorUse use) {
+        return Bottleneck.of(finding, use)
+                .map(found -> BottleneckText.of(found, finding, use))
+                .orElse("");
+    }
+
+    @Test
+    void withFreeProcessorsTheLimitIsBehindTheHandler() {
+        assertThat(diagnosis(FLAT, on(0.2)))
+                .isEqualTo(
+                        "from 10 to 100 requests at once, answers stayed at 77/s and took 10 times as long; the limit is behind the handler, such as a database or a lock, so more replicas do not help");
+        assertThat(diagnosis(Optional.of(new Finding(window(20, 1), window(80, 100))), on(0.2)))
+                .startsWith(
+                        "from 1 to 100 requests at once, answers rose only from 20 to 80/s and took 25 times as long;");
+    }
+
+    @Test
+    void starvedThreadsNeedNoComparison() {
+        assertThat(diagnosis(Optional.empty(), on(2, new HostUse.Share(ORDERS, 2, 1.9, true, 8))))
+                .isEqualTo(
+                        "the processors of its node are used up (Swell gets 2 of 2), so more replicas help only on other nodes; at most 8 requests begin at once to protect the node");
+    }
+
+    @Test
+    void aBusyHostIsBlamedOnlyIfNoOtherDeploymentExplainsIt() {
+        ProcessorUse besideAHeavyOne = on(2, new HostUse.Share(new DeploymentId("search"), 1, 1.9, true, 0));
+
+        assertThat(diagnosis(FLAT, on(2))).contains("processors of its node are used up");
+        assertThat(diagnosis(FLAT, besideAHeavyOne)).contains("behind the handler");
+        assertThat(diagnosis(Optional.empty(), besideAHeavyOne)).isEmpty();
+    }
+
+    @Test
+    void saysWhatToDeclareOnlyIfReplicasUseFarMore() {
+        ProcessorUse use = on(1.5, new HostUse.Share(ORDERS, 2, 1.46, false, 0));
+
+        assertThat(BottleneckText.cpuAdvice(use, 0.1))
+                .isEqualTo("each replica uses 0.73 processors and declares 0.1; declare resources.cpu = 0.8");
+        assertThat(BottleneckText.cpuAdvice(use, 0.5)).isEmpty();
+        assertThat(BottleneckText.cpuAdvice(on(0.1, new HostUse.Share(ORDERS, 2, 0.06, false, 0)), 0.01))
+                .isEmpty();
+    }
+}

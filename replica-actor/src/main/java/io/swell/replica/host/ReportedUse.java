@@ -1,0 +1,55 @@
+package io.swell.replica.host;
+
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says when the controller should learn a host's use: at once if that changes a diagnosis, and otherwise seldom, since
+ * the message is larger than a load report.
+ */
+final class ReportedUse {
+
+    /** In readings, of which there is one a second. */
+    private static final int AFTER_A_CHANGE = 20;
+
+    private static final int WITHOUT_A_CHANGE = 60;
+
+    /** Share of the processors by which the use must change. */
+    private static final double NOTABLE = 0.1;
+
+    private @Nullable HostUse latest;
+    private @Nullable HostUse told;
+    private int readings;
+
+    /** Takes in a reading, and returns whether it is due. */
+    boolean observe(HostUse use) {
+        latest = use;
+        readings++;
+        if (told == null || told.usedUp() != use.usedUp() || !troubled(told).equals(troubled(use))) {
+            return true;
+        }
+        boolean hasChanged = Math.abs(use.cpu() - told.cpu()) >= NOTABLE * use.processors();
+        return readings >= (hasChanged ? AFTER_A_CHANGE : WITHOUT_A_CHANGE);
+    }
+
+    private static List<String> troubled(HostUse use) {
+        return use.deployments().stream()
+                .filter(HostUse.Share::starved)
+                .map(share -> share.deployment().name() + " " + (share.slotLimit() > 0))
+                .sorted()
+                .toList();
+    }
+
+    boolean isKnown() {
+        return latest != null;
+    }
+
+    /** The use for a message that is sent now. */
+    Optional<HostUse> tell() {
+        told = latest;
+        readings = 0;
+        return Optional.ofNullable(latest);
+    }
+}

@@ -1,0 +1,188 @@
+package io.swell.replica.processors;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/**
+ * Keeps the number of threads that wait for a processor small. With a hundred of them, every garbage collection waits for
+ * each, heartbeats come late, and all deployments of the node suffer, while no more work gets done.
+ *
+ * <p>When too many wait, deployments that use more than they declare get a limit on their requests at once. Each reading
+ * moves the limit so that a few threads per processor stay runnable, which keeps the processors busy. Requests that
+ * mostly wait for something else thus keep their slots. Pure; one thread only.
+ */
+public final class ProcessorGuard {
+
+    /** Waiting threads per processor from which deployments are limited. */
+    private static final double CROWDED = 8;
+
+    /** Runnable threads per processor that limits aim for. */
+    private static final double RUNNABLE = 4;
+
+    /** Share of its processors from which a process is busy. */
+    private static final double BUSY = 0.9;
+
+    /** A reading's weight in the reported means. */
+    private static final double WEIGHT = 0.3;
+
+    private static final double LEAST_REPORTED_CPU = 0.02;
+    private static final int MOST_REPORTED = 20;
+
+    /**
+     * One deployment on this host.
+     *
+     * @param slots of all its replicas
+     * @param ongoing requests in them now
+     * @param declared its replicas' share of the processors that the host offers, from 0 to 1
+     */
+    public record Tenant(
+            DeploymentId deployment,
+            int replicas,
+            int slots,
+            int ongoing,
+            double declared,
+            ThreadGauge.Reading threads) {}
+
+    private static final class Followed {
+        final Lasting starved = new Lasting();
+        int replicas;
+        double cpu;
+
+        /** 0 for none. */
+        int limit;
+    }
+
+    /** A condition that counts once it has held for five readings in a row, and until it has failed for ten. */
+    private static final class Lasting {
+        boolean holds;
+        int against;
+
+        void observe(boolean now) {
+            against = now == holds ? 0 : against + 1;
+            if (against >= (holds ? 10 : 5)) {
+                holds = now;
+                against = 0;
+            }
+        }
+    }
+
+    private final Lasting usedUp = new Lasting();
+    private Map<DeploymentId, Followed> followed = Map.of();
+    private double cpu;
+
+    /** Whether a process has used nearly all its processors. */
+    public static boolean isBusy(ProcessGauge.Reading process) {
+        return process.cpu() >= BUSY * process.processors();
+    }
+
+    /** Takes in the readings of about a second, and returns the use for the controller. Deployments that are left out lose their limit. */
+    public HostUse observe(ProcessGauge.Reading process, List<Tenant> tenants) {
+        double whole = Math.ceil(process.processors());
+        double waiting =
+                tenants.stream().mapToDouble(each -> each.threads().waiting()).sum();
+        long contenders =
+                tenants.stream().filter(each -> each.threads().waiting() >= 0.5).count();
+        double aim = Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
+        List<Tenant> culprits = waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
+
+        Map<DeploymentId, Followed> next = new HashMap<>();
+        for (Tenant tenant : tenants) {
+            Followed its = followed.getOrDefault(tenant.deployment(), new Followed());
+            ThreadGauge.Reading threads = tenant.threads();
+            its.replicas = tenant.replicas();
+            its.cpu += WEIGHT * (threads.cpu() - its.cpu);
+            its.starved.observe(threads.waiting() >= whole && threads.cpu() >= process.cpu() / 3);
+            if (its.limit > 0 || culprits.contains(tenant)) {
+                its.limit = nextLimit(its.limit, tenant, aim);
+            }
+            next.put(tenant.deployment(), its);
+        }
+        followed = next;
+        cpu += WEIGHT * (process.cpu() - cpu);
+        usedUp.observe(isBusy(process) || waiting >= whole);
+        return new HostUse(
+                process.processors(), rounded(cpu), usedUp.holds, process.heapMib(), process.maxHeapMib(), shares());
+    }
+
+    /** If none uses more than it declares, the node must still be protected from those with many threads. */
+    private static List<Tenant> culprits(List<Tenant> tenants, double aim, ProcessGauge.Reading process) {
+        List<Tenant> crowding =
+                tenants.stream().filter(each -> each.threads().runnable() > aim).toList();
+        List<Tenant> overusing = crowding.stream()
+                .filter(each -> each.threads().cpu() > each.declared() * process.processors())
+                .toList();
+        return overusing.isEmpty() ? crowding : overusing;
+    }
+
+    private static int nextLimit(int limit, Tenant tenant, double aim) {
+        double runnable = tenant.threads().runnable();
+        if (runnable < aim) {
+            int raised = limit + 1 + (runnable < aim / 2 ? limit : limit / 8);
+            return raised >= tenant.slots() ? 0 : raised;
+        }
+        int lowered = (int) Math.ceil(Math.max(aim, tenant.ongoing() * aim / runnable));
+        return limit == 0 ? lowered : Math.min(limit, lowered);
+    }
+
+    private List<HostUse.Share> shares() {
+        return followed.entrySet().stream()
+                .filter(each -> each.getValue().cpu >= LEAST_REPORTED_CPU)
+                .map(each -> new HostUse.Share(
+                        each.getKey(),
+                        each.getValue().replicas,
+                        rounded(each.getValue().cpu),
+                        each.getValue().starved.holds,
+                        each.getValue().limit))
+                .sorted(Comparator.comparingDouble(HostUse.Share::cpu).reversed())
+                .limit(MOST_REPORTED)
+                .toList();
+    }
+
+    private static double rounded(double processors) {
+        return Math.round(processors * 100) / 100.0;
+    }
+
+    /** Whether it has a past that later readings continue, even if its threads are idle now. */
+    public boolean follows(DeploymentId deployment) {
+        Followed its = followed.get(deployment);
+        return its != null && (its.limit > 0 || its.starved.holds || its.cpu >= LEAST_REPORTED_CPU);
+    }
+
+    /** The most requests at once of a deployment; empty without a limit. */
+    public OptionalInt limit(DeploymentId deployment) {
+        Followed its = followed.get(deployment);
+        return its == null || its.limit == 0 ? OptionalInt.empty() : OptionalInt.of(its.limit);
+    }
+
+    /**
+     * Divides a limit among replicas. Slots stay where requests run, or long requests would pile up while their slots move
+     * on. Free ones are spread evenly.
+     *
+     * @param ongoing requests of each replica
+     * @param first the replica that is served first; another one each time, so that each gets its turn
+     */
+    public static int[] divide(int limit, int[] ongoing, int first) {
+        int[] slots = new int[ongoing.length];
+        int left = limit;
+        for (int i = 0; i < slots.length; i++) {
+            int replica = (first + i) % slots.length;
+            slots[replica] = Math.min(left, ongoing[replica]);
+            left -= slots[replica];
+        }
+        for (int level = 0; left > 0 && slots.length > 0; level++) {
+            for (int i = 0; i < slots.length && left > 0; i++) {
+                int replica = (first + i) % slots.length;
+                if (slots[replica] == level) {
+                    slots[replica]++;
+                    left--;
+                }
+            }
+        }
+        return slots;
+    }
+}

@@ -1,0 +1,126 @@
+package io.swell.replica.processors;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the threads of one deployment: how long they ran, and how long they waited for a processor. Linux counts that
+ * wait, whether the cause is this process, another one or a container's limit. Elsewhere it is estimated from the threads
+ * that are runnable. Threads register themselves; one other thread reads.
+ */
+public final class ThreadGauge {
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** Waits are read only above this many processors, since that opens a file for each thread. */
+    private static final double NOTABLE_CPU = 0.02;
+
+    private static final long UNKNOWN = -1;
+
+    /**
+     * The threads during some time.
+     *
+     * @param cpu processors that they used
+     * @param waiting threads that waited for a processor, on average
+     */
+    public record Reading(double cpu, double waiting) {
+
+        public static final Reading IDLE = new Reading(0, 0);
+
+        double runnable() {
+            return cpu + waiting;
+        }
+    }
+
+    private static final class Measured {
+        final Thread thread = Thread.currentThread();
+        final @Nullable Path schedstat = ownSchedstat();
+        long cpuNanos;
+        long waitedNanos;
+    }
+
+    private final Set<Measured> threads = ConcurrentHashMap.newKeySet();
+
+    /** A factory whose threads are measured. */
+    public ThreadFactory measuring(ThreadFactory factory) {
+        return task -> factory.newThread(() -> {
+            Measured own = new Measured();
+            threads.add(own);
+            try {
+                task.run();
+            } finally {
+                threads.remove(own);
+            }
+        });
+    }
+
+    private static @Nullable Path ownSchedstat() {
+        try {
+            Path file = Path.of("/proc/thread-self").toRealPath().resolve("schedstat");
+            return Files.isReadable(file) ? file : null;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Measures the threads.
+     *
+     * @param seconds since the previous reading
+     * @param isProcessBusy whether the process used all its processors; otherwise runnable threads wait for input
+     */
+    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
+    public Reading read(double seconds, boolean isProcessBusy) {
+        if (threads.isEmpty() || !THREADS.isThreadCpuTimeSupported()) {
+            return Reading.IDLE;
+        }
+        long cpuNanos = 0;
+        List<Measured> ran = new ArrayList<>();
+        for (Measured each : threads) {
+            long now = THREADS.getThreadCpuTime(each.thread.getId());
+            if (now > each.cpuNanos) {
+                cpuNanos += now - each.cpuNanos;
+                each.cpuNanos = now;
+                ran.add(each);
+            }
+        }
+        double cpu = cpuNanos / 1e9 / seconds;
+        if (cpu < NOTABLE_CPU) {
+            ran.forEach(each -> each.waitedNanos = UNKNOWN);
+            return new Reading(cpu, 0);
+        }
+        double waited = 0;
+        int runnable = 0;
+        for (Measured each : ran) {
+            if (each.schedstat != null) {
+                waited += newlyWaitedNanos(each, each.schedstat) / 1e9 / seconds;
+            } else if (isProcessBusy && each.thread.getState() == Thread.State.RUNNABLE) {
+                runnable++;
+            }
+        }
+        return new Reading(cpu, waited + Math.max(0, runnable - cpu));
+    }
+
+    /** The second field of schedstat is the time on a run queue (the kernel's Documentation/scheduler/sched-stats). */
+    private static long newlyWaitedNanos(Measured measured, Path schedstat) {
+        long before = measured.waitedNanos;
+        try {
+            String[] fields = Files.readString(schedstat, US_ASCII).split(" ", -1);
+            measured.waitedNanos = fields.length < 2 ? UNKNOWN : Long.parseLong(fields[1]);
+        } catch (IOException | NumberFormatException e) {
+            measured.waitedNanos = UNKNOWN; // the thread has just ended
+        }
+        return before == UNKNOWN ? 0 : Math.max(0, measured.waitedNanos - before);
+    }
+}

@@ -1,0 +1,65 @@
+package io.swell.replica.processors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GaugesTest {
+
+    @TempDir
+    Path cgroup;
+
+    @Test
+    void readsTheQuotaOfBothVersionsOfControlGroups() throws IOException {
+        assertThat(ProcessGauge.quota(cgroup)).isEmpty();
+
+        Files.createDirectory(cgroup.resolve("cpu"));
+        Files.writeString(cgroup.resolve("cpu/cpu.cfs_period_us"), "100000\n");
+        Files.writeString(cgroup.resolve("cpu/cpu.cfs_quota_us"), "-1\n");
+        assertThat(ProcessGauge.quota(cgroup)).isEmpty();
+        Files.writeString(cgroup.resolve("cpu/cpu.cfs_quota_us"), "50000\n");
+        assertThat(ProcessGauge.quota(cgroup)).hasValue(0.5);
+
+        Files.writeString(cgroup.resolve("cpu.max"), "max 100000\n");
+        assertThat(ProcessGauge.quota(cgroup)).isEmpty();
+        Files.writeString(cgroup.resolve("cpu.max"), "150000 100000\n");
+        assertThat(ProcessGauge.quota(cgroup)).hasValue(1.5);
+    }
+
+    @Test
+    void countsTheTimeThatThreadsRanAndWaitedForAProcessor() throws InterruptedException {
+        assumeTrue(Files.exists(Path.of("/proc/thread-self/schedstat")), "only Linux counts the wait");
+        int threads = 2 * Runtime.getRuntime().availableProcessors();
+        ThreadGauge gauge = new ThreadGauge();
+        ExecutorService pool = Executors.newFixedThreadPool(threads, gauge.measuring(Executors.defaultThreadFactory()));
+        CountDownLatch done = new CountDownLatch(threads);
+        try {
+            for (int i = 0; i < threads; i++) {
+                pool.execute(() -> {
+                    while (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() < 50_000_000) {
+                        Thread.onSpinWait();
+                    }
+                    done.countDown();
+                });
+            }
+            done.await();
+
+            ThreadGauge.Reading first = gauge.read(1, false);
+
+            assertThat(first.cpu()).isGreaterThanOrEqualTo(0.05 * threads);
+            assertThat(first.waiting()).isPositive();
+            assertThat(gauge.read(1, false).cpu()).isLessThan(first.cpu());
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+}

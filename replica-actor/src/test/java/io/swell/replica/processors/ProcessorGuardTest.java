@@ -1,0 +1,105 @@
+package io.swell.replica.processors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.replica.processors.ProcessorGuard.Tenant;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A host with two processors, and deployments of 100 slots. */
+class ProcessorGuardTest {
+
+    private static final DeploymentId HEAVY = new DeploymentId("heavy");
+    private static final DeploymentId OTHER = new DeploymentId("other");
+
+    private final ProcessorGuard guard = new ProcessorGuard();
+
+    private static Tenant tenant(DeploymentId id, int ongoing, double declared, double cpu, double waiting) {
+        return new Tenant(id, 20, 100, ongoing, declared, new ThreadGauge.Reading(cpu, waiting));
+    }
+
+    private HostUse observe(int times, double cpu, Tenant... tenants) {
+        ProcessGauge.Reading process = new ProcessGauge.Reading(2, cpu, 100, 400);
+        for (int i = 1; i < times; i++) {
+            guard.observe(process, List.of(tenants));
+        }
+        return guard.observe(process, List.of(tenants));
+    }
+
+    @Test
+    void limitsTheDeploymentThatUsesMoreThanItDeclares() {
+        observe(1, 2, tenant(HEAVY, 100, 0.1, 1.6, 98), tenant(OTHER, 20, 0.5, 0.3, 19));
+
+        assertThat(guard.limit(HEAVY).orElseThrow()).isBetween(4, 5);
+        assertThat(guard.limit(OTHER)).isEmpty();
+    }
+
+    @Test
+    void protectsTheNodeAlsoFromADeploymentThatDeclaresAllOfIt() {
+        observe(1, 2, tenant(HEAVY, 100, 1, 1.9, 98.1));
+
+        assertThat(guard.limit(HEAVY)).hasValue(8);
+    }
+
+    @Test
+    void requestsThatMostlyWaitForSomethingElseKeepMoreSlots() {
+        observe(1, 2, tenant(HEAVY, 100, 0.1, 2, 18));
+
+        assertThat(guard.limit(HEAVY)).hasValue(40);
+    }
+
+    @Test
+    void theLimitEndsWithTheLoad() {
+        observe(1, 2, tenant(HEAVY, 100, 0.1, 2, 98));
+        observe(10, 2, tenant(HEAVY, 8, 0.1, 2, 6));
+        assertThat(guard.limit(HEAVY)).hasValue(8);
+
+        observe(4, 0.2, tenant(HEAVY, 1, 0.1, 0.1, 0));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "waits for a database, 100, 0.05, 0",
+        "uses far more than it declares, 2, 1.5, 0.1",
+        "fills the processors with a few threads, 10, 1.95, 8",
+        "shares the machine with another process, 100, 0.3, 6"
+    })
+    void limitsNoDeploymentThat(String load, int ongoing, double cpu, double waiting) {
+        observe(60, cpu, tenant(HEAVY, ongoing, 0.01, cpu, waiting));
+
+        assertThat(guard.limit(HEAVY)).as(load).isEmpty();
+    }
+
+    @Test
+    void processorsAreUsedUpOnlyAfterSomeSeconds() {
+        Tenant[] tenants = {tenant(HEAVY, 6, 0.1, 1.8, 4), tenant(OTHER, 3, 0.1, 0.1, 2.5)};
+        assertThat(observe(4, 2, tenants).usedUp()).isFalse();
+
+        HostUse use = observe(20, 2, tenants);
+
+        assertThat(use)
+                .isEqualTo(new HostUse(
+                        2,
+                        2,
+                        true,
+                        100,
+                        400,
+                        List.of(
+                                new HostUse.Share(HEAVY, 20, 1.8, true, 0),
+                                new HostUse.Share(OTHER, 20, 0.1, false, 0))));
+        assertThat(observe(10, 0.1).usedUp()).isFalse();
+    }
+
+    @Test
+    void slotsStayWhereRequestsRunAndFreeOnesAreSpread() {
+        assertThat(ProcessorGuard.divide(4, new int[] {0, 3, 0, 0}, 2)).containsExactly(0, 3, 1, 0);
+        assertThat(ProcessorGuard.divide(4, new int[] {5, 5, 5}, 1)).containsExactly(0, 4, 0);
+        assertThat(ProcessorGuard.divide(7, new int[] {0, 0, 0}, 0)).containsExactly(3, 2, 2);
+    }
+}
