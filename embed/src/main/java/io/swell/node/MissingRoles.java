@@ -29,11 +29,14 @@ final class MissingRoles {
     /** Checks once, a while after this node has joined a cluster. */
     static void warnAfterJoining(ActorSystem<?> system) {
         Cluster cluster = Cluster.get(Adapter.toClassic(system));
-        cluster.registerOnMemberUp(
-                () -> system.scheduler().scheduleOnce(DELAY, () -> check(cluster), system.executionContext()));
+        boolean hasPools =
+                !system.settings().config().getObject("swell.node-pools").isEmpty();
+        cluster.registerOnMemberUp(() ->
+                system.scheduler().scheduleOnce(DELAY, () -> check(cluster, hasPools), system.executionContext()));
     }
 
-    private static void check(Cluster cluster) {
+    /** @param hasPools whether nodes for replicas come when they are needed */
+    private static void check(Cluster cluster, boolean hasPools) {
         if (!cluster.selfMember().status().equals(MemberStatus.up())) {
             return;
         }
@@ -41,6 +44,7 @@ final class MissingRoles {
         present.removeIf(role -> role.startsWith("dc-")); // Akka adds the data center
         String missing = NEEDED.entrySet().stream()
                 .filter(role -> !present.contains(role.getKey()))
+                .filter(role -> !(hasPools && role.getKey().equals("replica")))
                 .map(role -> role.getKey() + " (" + role.getValue() + ")")
                 .collect(Collectors.joining(" or "));
         if (!missing.isEmpty()) {
