@@ -1,6 +1,8 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.nodes.NodeKills;
+import io.swell.bench.nodes.NodeLoop;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
@@ -102,6 +104,8 @@ public final class BenchMain {
         benches.put("workers", new WorkerSpeed());
         benches.put("worker-faults", new WorkerFaults());
         benches.put("full-database", new FullDatabase());
+        benches.put("nodes", new NodeLoop());
+        benches.put("node-kills", new NodeKills());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());

@@ -1,0 +1,73 @@
+package io.swell.bench.nodes;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import io.swell.Swell;
+import io.swell.bench.jvm.BenchNode;
+import io.swell.bench.jvm.ChildCommands;
+import io.swell.node.NodeMain;
+import io.swell.worker.QueueWorker;
+import java.nio.file.Path;
+
+/** A node of a cluster with a pool. Its deployment {@code queue} works on a {@link FolderQueue}. */
+public final class PoolNode {
+
+    /** An option of the JVMs of the pool, by which {@link PoolProcesses} knows them. */
+    static final String MARK = "-Dbench.pool=general";
+
+    private PoolNode() {}
+
+    /** Without arguments, a process of the pool. Otherwise a controller, with its port, the seed's port and its configuration. */
+    public static void main(String[] arguments) {
+        if (arguments.length == 0) {
+            start(ConfigFactory.load());
+        } else {
+            start(BenchNode.config(
+                    Integer.parseInt(arguments[0]),
+                    Integer.parseInt(arguments[1]),
+                    "controller, handle",
+                    arguments[2]));
+            new ChildCommands().serve();
+        }
+    }
+
+    static ActorSystem<Void> start(Config config) {
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), NodeMain.SYSTEM_NAME, config);
+        Path folder = Path.of(config.getString("bench.queue"));
+        Swell.node(system)
+                .worker("queue", replica -> {
+                    FolderQueue queue = new FolderQueue(folder);
+                    return QueueWorker.of(queue, queue::run);
+                })
+                .start();
+        return system;
+    }
+
+    /** The settings of all nodes, with a pool that keeps no spare room. */
+    static String configuration(Path queue, int cpu, int maxNodes) {
+        return """
+                bench.queue = %s
+                akka.actor.serialization-bindings { "io.swell.node.demo.DemoMessage" = jackson-cbor }
+                # JVMs that start take the processors from those that run.
+                akka.cluster.failure-detector.acceptable-heartbeat-pause = 8s
+                swell.cluster.size = 10
+                swell.deployment-defaults.handler = io.swell.node.demo.DemoHandler
+                swell.node-pools.general {
+                  resources.cpu = %d
+                  max-nodes = %d
+                  spare = 0
+                  keep-empty = 3s
+                  start-time = 5s
+                  poll-interval = 1s
+                  processes {
+                    main-class = %s
+                    java-options = ["%s", "-XX:TieredStopAtLevel=1", "-XX:-AlwaysPreTouch"]
+                  }
+                }
+                """
+                .formatted(ConfigUtil.quoteString(queue.toString()), cpu, maxNodes, PoolNode.class.getName(), MARK);
+    }
+}

@@ -1,0 +1,78 @@
+package io.swell.bench.nodes;
+
+import io.swell.bench.Rig;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Counts the processes of the pool in the operating system, without asking Swell. It also follows those whose parent has died. */
+final class PoolProcesses implements AutoCloseable {
+
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+
+    private final Set<ProcessHandle> living = new HashSet<>();
+    private long countedNanos = System.nanoTime();
+    private double seconds;
+    private int started;
+    private int most;
+    private volatile boolean isClosed;
+
+    PoolProcesses() {
+        Thread counter = new Thread(
+                () -> {
+                    while (!isClosed) {
+                        count();
+                        Rig.sleep(INTERVAL);
+                    }
+                },
+                "pool-processes");
+        counter.setDaemon(true);
+        counter.start();
+    }
+
+    private synchronized void count() {
+        long now = System.nanoTime();
+        seconds += living.size() * ((now - countedNanos) / 1e9);
+        countedNanos = now;
+        living.removeIf(process -> !isOfPool(process));
+        ProcessHandle.current()
+                .descendants()
+                .filter(PoolProcesses::isOfPool)
+                .forEach(process -> started += living.add(process) ? 1 : 0);
+        most = Math.max(most, living.size());
+    }
+
+    /** A process that has ended has no command line, even if its parent has not noticed that yet. */
+    private static boolean isOfPool(ProcessHandle process) {
+        return process.info().commandLine().orElse("").contains(" " + PoolNode.MARK + " ");
+    }
+
+    synchronized int living() {
+        return living.size();
+    }
+
+    synchronized int started() {
+        return started;
+    }
+
+    synchronized int most() {
+        return most;
+    }
+
+    synchronized void forgetMost() {
+        most = living.size();
+    }
+
+    /** The sum of their lifetimes so far. */
+    synchronized double seconds() {
+        count();
+        return seconds;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        count();
+        living.forEach(ProcessHandle::destroyForcibly);
+    }
+}
