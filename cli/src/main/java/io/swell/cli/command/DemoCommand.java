@@ -13,7 +13,9 @@ import picocli.CommandLine.Option;
  * Reads the options of the demo. Numbers are parsed here and not by picocli, so that all problems are reported
  * together.
  */
-@Command(name = "demo", description = "Start three JVMs, put load on sample deployments, and show how they scale.")
+@Command(
+        name = "demo",
+        description = "Start three JVMs, put load on sample deployments, and show how replicas and nodes come and go.")
 final class DemoCommand extends Subcommand {
 
     private static final int DAY = 86_400;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the demo: three JVMs on loopback, sample deployments, load, a live table and a summary. */
+/** Runs the demo: three JVMs on loopback and a pool that adds more, sample deployments, load, a live table and a summary. */
 public final class Demo {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -110,6 +110,7 @@ public final class Demo {
         DemoDisplay display = DemoDisplay.open(out, environment);
         DemoSummary summary = watch(run, members, display, startMillis, startNanos);
         out.println();
+        observer.usage().ifPresent(usage -> out.println("Nodes     " + NodeLines.cost(usage)));
         SummaryText.lines(summary).forEach(out::println);
         if (!display.keepsEvents()) {
             out.println();
@@ -143,6 +144,7 @@ public final class Demo {
                 ClusterStatus status = run.status();
                 Progress progress = run.progress();
                 observer.observe(status);
+                observer.observeNodes(status, System.currentTimeMillis());
                 long elapsedNanos = System.nanoTime() - startNanos;
                 boolean finished = progress.done() && progress.counts().addsUp();
                 boolean isLast =

@@ -3,11 +3,14 @@ package io.swell.cli.demo;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,7 @@ public final class DemoObserver {
     private MessageCounts latest = NONE;
     private MessageCounts earlierTerms = NONE;
     private int processes;
+    private @Nullable PoolStatus pool;
 
     /** Messages are counted from the first status. */
     public void observe(ClusterStatus status) {
@@ -41,7 +45,29 @@ public final class DemoObserver {
         countMessages(status);
     }
 
-    /** Every change of a target so far, oldest first. */
+    /**
+     * Notes a change in the number of the pool's nodes, for which a status has no time.
+     *
+     * @param atMillis wall time of the status, milliseconds since 1970
+     */
+    void observeNodes(ClusterStatus status, long atMillis) {
+        NodeLines.poolOf(status).ifPresent(now -> {
+            int before = pool == null ? 0 : pool.count();
+            if (now.count() != before) {
+                String reason = now.count() > before ? "more replicas are wanted than fit" : "was empty";
+                int first = DemoNode.PROCESSES;
+                events.add(new ScaleEvent("nodes", atMillis, first + before, first + now.count(), reason));
+            }
+            pool = now;
+        });
+    }
+
+    /** What the pool's nodes have cost; empty without a pool. */
+    Optional<Usage> usage() {
+        return Optional.ofNullable(pool).map(PoolStatus::usage);
+    }
+
+    /** Every change of a target or of the nodes so far, oldest first. */
     List<ScaleEvent> events() {
         return List.copyOf(events);
     }

@@ -36,7 +36,7 @@ final class DemoRun {
             return status.processes().stream()
                                     .filter(p -> p.state().equals("reporting"))
                                     .count()
-                            == DemoNode.PROCESSES
+                            >= DemoNode.PROCESSES
                     && drivers().size() == DemoNode.PROCESSES
                     && status.deployments().stream().allMatch(each -> each.running() >= each.target());
         } catch (DemoFailure e) {

@@ -75,6 +75,7 @@ final class LiveTable implements DemoDisplay {
         lines.add("");
         lines.addAll(StatusTable.lines(view.status()));
         lines.add("");
+        lines.addAll(NodeLines.table(view.status()));
         List<ScaleEvent> events = view.events();
         events.subList(Math.max(0, events.size() - EVENTS_SHOWN), events.size())
                 .forEach(event -> lines.add(SummaryText.event(event, view.startMillis())));

@@ -39,7 +39,8 @@ final class ObservedDeployment {
             latest = decision;
             if (decision.after() != decision.before()) {
                 String cause = decision.explanation().map(Explanation::cause).orElse(decision.sentence());
-                events.add(new ScaleEvent(deployment, decision.at(), decision.before(), decision.after(), cause));
+                events.add(
+                        new ScaleEvent(deployment.name(), decision.at(), decision.before(), decision.after(), cause));
             }
         }
         scaleUps += (int) events.stream().filter(ScaleEvent::isUp).count();

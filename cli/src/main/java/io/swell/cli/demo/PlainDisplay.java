@@ -32,6 +32,7 @@ final class PlainDisplay implements DemoDisplay {
             nextMicros = view.elapsedMicros() - view.elapsedMicros() % INTERVAL_MICROS + INTERVAL_MICROS;
             out.println(progress(view));
             view.status().deployments().forEach(each -> out.println(line(each)));
+            NodeLines.plain(view.status()).forEach(out::println);
         }
         out.flush();
     }

@@ -59,7 +59,7 @@ final class SummaryText {
         return format(
                 "%+6.1f s  %s %d → %d  %s",
                 (event.atMillis() - startMillis) / 1000.0,
-                event.deployment(),
+                event.subject(),
                 event.before(),
                 event.after(),
                 event.reason());

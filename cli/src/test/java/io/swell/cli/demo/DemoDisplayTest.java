@@ -50,8 +50,7 @@ class DemoDisplayTest {
             .with("policy", "ongoing-requests")
             .build();
 
-    private static final ScaleEvent EVENT =
-            new ScaleEvent(new DeploymentId("checkout"), 1_021_000, 2, 4, "12 ongoing want 4.0");
+    private static final ScaleEvent EVENT = new ScaleEvent("checkout", 1_021_000, 2, 4, "12 ongoing want 4.0");
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8);

@@ -3,7 +3,6 @@ package io.swell.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.cli.demo.DemoSummary.DeploymentSummary;
-import io.swell.shared.id.DeploymentId;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,8 +51,8 @@ class DemoSummaryTest {
 
     @Test
     void printsRequestsMessagesDeploymentsAndScaleEvents() {
-        ScaleEvent up = new ScaleEvent(new DeploymentId("checkout"), 1_012_340, 1, 3, "8.1 ongoing want 2.7");
-        ScaleEvent down = new ScaleEvent(new DeploymentId("checkout"), 1_030_000, 3, 1, "quiet for 4 s");
+        ScaleEvent up = new ScaleEvent("checkout", 1_012_340, 1, 3, "8.1 ongoing want 2.7");
+        ScaleEvent down = new ScaleEvent("checkout", 1_030_000, 3, 1, "quiet for 4 s");
 
         assertThat(String.join("\n", SummaryText.lines(SUMMARY)) + "\n\n"
                         + String.join("\n", SummaryText.events(List.of(up, down), 1_000_000)))
@@ -72,7 +71,7 @@ class DemoSummaryTest {
 
     @Test
     void shortensALongListOfEvents() {
-        ScaleEvent event = new ScaleEvent(new DeploymentId("a"), 0, 1, 2, "why");
+        ScaleEvent event = new ScaleEvent("a", 0, 1, 2, "why");
 
         List<String> lines = SummaryText.events(Collections.nCopies(50, event), 0);
 

@@ -82,13 +82,15 @@ class DemoWorkloadTest {
     }
 
     @Test
-    void allReplicasFitOnTheThreeHosts() {
+    void allReplicasFitOnlyWithTheNodesOfThePool() {
         Config all = ConfigFactory.parseResources("demo.conf").getConfig("swell");
         int replicas = CONFIG.root().keySet().stream()
                 .mapToInt(name -> CONFIG.getInt(name + ".autoscaling.max-replicas"))
                 .sum();
 
-        assertThat((double) replicas).isLessThanOrEqualTo(3 * all.getDouble("replica-host.resources.cpu"));
+        int first = 3 * all.getInt("replica-host.resources.cpu");
+        int added = all.getInt("node-pools.extra.max-nodes") * all.getInt("node-pools.extra.resources.cpu");
+        assertThat(replicas).isBetween(first + 1, first + added);
     }
 
     @Test
