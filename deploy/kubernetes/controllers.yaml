@@ -19,8 +19,11 @@ spec:
         app.kubernetes.io/name: swell
         app.kubernetes.io/component: controller
         app.kubernetes.io/part-of: swell
+      annotations:
+        # Otherwise cluster-autoscaler removes no machine that has this pod, because of its emptyDir.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
-      serviceAccountName: swell
+      serviceAccountName: swell-controller
       terminationGracePeriodSeconds: 120
       securityContext:
         runAsNonRoot: true

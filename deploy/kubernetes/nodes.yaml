@@ -1,11 +1,11 @@
-# The pods that run replicas. They are identical and keep no state, so a scaler may remove any of them: its
-# replicas are started elsewhere first.
+# The pods that run replicas: the pool `general` of application.conf. Swell adds and removes them. They are not spread over
+# machines, so that machines can become empty.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: swell-node
 spec:
-  # Without the key replicas, so that applying this file does not undo the scaler or kubectl scale.
+  # Without the key replicas, so that applying this file does not undo the scaling.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -18,6 +18,9 @@ spec:
         app.kubernetes.io/name: swell
         app.kubernetes.io/component: node
         app.kubernetes.io/part-of: swell
+      annotations:
+        # Otherwise cluster-autoscaler removes no machine that has this pod, because of its emptyDir.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: swell
       # Replicas are replaced on other pods and finish their requests: docs/operations.md, "End a node".
@@ -28,14 +31,6 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: { type: RuntimeDefault }
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: swell
-              app.kubernetes.io/component: node
       containers:
         - name: swell
           image: swell
@@ -43,6 +38,10 @@ spec:
           env:
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            - name: SWELL_POOL
+              value: general
+            - name: SWELL_NODE_ID
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
             # Otherwise Java would count all processors of the machine, and the node would offer them to replicas.
             - name: CPUS
               valueFrom: { resourceFieldRef: { resource: requests.cpu } }
@@ -60,10 +59,14 @@ spec:
             httpGet: { path: /alive, port: management }
             timeoutSeconds: 5
             failureThreshold: 6
+          # An empty pod fails this probe before it is removed.
           readinessProbe:
             httpGet: { path: /ready, port: management }
-            periodSeconds: 5
+            periodSeconds: 2
             timeoutSeconds: 5
+          # Lets `swell status` quote why a pod has crashed.
+          terminationMessagePolicy: FallbackToLogsOnError
+          # The pool's resources in application.conf must not be more than this.
           resources:
             requests: { cpu: "2", memory: 2Gi }
             limits: { memory: 2Gi }
@@ -92,6 +95,8 @@ metadata:
   name: swell-node
 spec:
   maxUnavailable: 1
+  # Otherwise a pod that crashes would keep its machine from being drained.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app.kubernetes.io/name: swell

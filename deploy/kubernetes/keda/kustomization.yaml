@@ -1,4 +1,4 @@
-# Has KEDA add and remove pods that run replicas: kubectl apply -k deploy/kubernetes/keda
+# Has KEDA add and remove pods that run replicas, in place of Swell: kubectl apply -k deploy/kubernetes/keda
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: swell

@@ -5,14 +5,15 @@ metadata:
 spec:
   scaleTargetRef:
     name: swell-node
-  # The metric includes no spare pods for a rise in load; the minimum provides them.
-  minReplicaCount: 2
+  # As min-nodes and max-nodes of the pool in application.conf. The metric includes the pool's spare room.
+  minReplicaCount: 1
   maxReplicaCount: 10
   triggers:
     - type: prometheus
       metadata:
         serverAddress: http://prometheus-operated.monitoring:9090
-        query: max(swell_nodes_wanted{namespace="swell"})
+        # A controller without the pool in its configuration has no label pool.
+        query: max(swell_nodes_wanted{namespace="swell", pool=~"general|"})
         threshold: "1"
         # During a fail-over of the controller the metric is missing, which must not count as 0 pods.
         ignoreNullValues: "false"

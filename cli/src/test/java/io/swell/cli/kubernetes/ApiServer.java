@@ -26,16 +26,20 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A stand-in for the Kubernetes API server that answers only the request nodes make: list the pods of a namespace that
- * have some labels.
+ * A stand-in for the Kubernetes API server that answers only the requests with which nodes find each other and list their pool.
  */
 final class ApiServer implements AutoCloseable {
 
     /** A running pod. */
-    record Pod(String address, Map<String, String> labels) {}
+    record Pod(String name, String address, Map<String, String> labels) {}
 
     private static final String TOKEN = "token-of-the-service-account";
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, ?> DEPLOYMENT = Map.of(
+            "metadata",
+            Map.of("name", "swell-node"),
+            "spec",
+            Map.of("replicas", 1, "selector", Map.of("matchLabels", Map.of("app.kubernetes.io/component", "node"))));
 
     private final Collection<Pod> pods = new ConcurrentLinkedQueue<>();
     private final Path folder;
@@ -69,20 +73,28 @@ final class ApiServer implements AutoCloseable {
 
     /** System properties with the paths of the files that Kubernetes mounts at a fixed place. */
     Stream<String> systemProperties() {
-        return Map.of("api-ca-path", "ca.crt", "api-token-path", "token", "pod-namespace-path", "namespace")
+        Stream<String> discovery = Map.of(
+                        "api-ca-path", "ca.crt", "api-token-path", "token", "pod-namespace-path", "namespace")
                 .entrySet()
                 .stream()
                 .map(file ->
                         "-Dakka.discovery.kubernetes-api." + file.getKey() + "=" + folder.resolve(file.getValue()));
+        return Stream.concat(discovery, Stream.of("-Dswell.node-pools.general.kubernetes.service-account=" + folder));
     }
 
     private void answer(HttpExchange exchange) throws IOException {
         boolean isAllowed =
                 ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
-        boolean isKnown = exchange.getRequestURI().getPath().equals("/api/v1/namespaces/swell/pods");
         String query = exchange.getRequestURI().getQuery();
-        byte[] body = JSON.writeValueAsBytes(
-                isAllowed && isKnown ? list(query.substring("labelSelector=".length())) : Map.of("kind", "Status"));
+        Map<String, ?> found =
+                switch (exchange.getRequestURI().getPath()) {
+                    case "/api/v1/namespaces/swell/pods" -> list(query.substring("labelSelector=".length()));
+                    case "/apis/apps/v1/namespaces/swell/deployments/swell-node" -> DEPLOYMENT;
+                    case "/apis/autoscaling/v2/namespaces/swell/horizontalpodautoscalers" -> Map.of("items", List.of());
+                    default -> Map.of();
+                };
+        boolean isKnown = !found.isEmpty();
+        byte[] body = JSON.writeValueAsBytes(isAllowed && isKnown ? found : Map.of("kind", "Status"));
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(isAllowed ? isKnown ? 200 : 404 : 403, body.length);
         exchange.getResponseBody().write(body);
@@ -107,7 +119,13 @@ final class ApiServer implements AutoCloseable {
     private static Map<String, ?> view(Pod pod) {
         return Map.of(
                 "metadata",
-                Map.of("labels", pod.labels()),
+                Map.of(
+                        "name",
+                        pod.name(),
+                        "labels",
+                        pod.labels(),
+                        "ownerReferences",
+                        List.of(Map.of("name", "swell-node-first"))),
                 "spec",
                 Map.of("containers", List.of(Map.of("name", "swell"))),
                 "status",

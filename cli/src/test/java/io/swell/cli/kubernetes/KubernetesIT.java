@@ -76,7 +76,10 @@ class KubernetesIT {
             awaitThat(() -> assertThat(get(address, "/ready").statusCode()).isEqualTo(200));
             assertThat(get(address, "/alive").statusCode()).isEqualTo(200);
         }
-        awaitThat(() -> assertThat(nodesWanted(2, 3, 4)).containsExactly("swell_nodes_wanted 1.0"));
+        awaitThat(() -> assertThat(nodesWanted(2, 3, 4)).containsExactly("swell_nodes_wanted{pool=\"general\"} 1.0"));
+        awaitThat(() -> assertThat(get(NETWORK + 2, "/deployments").body())
+                .containsPattern("\"id\":\"node-1\"[^}]*\"state\":\"open\"")
+                .doesNotContainPattern("\"troubles\":\\[\""));
 
         controllers.forEach(ForkedJvm::terminate);
         for (int pod = 2; pod <= 4; pod++) {
@@ -102,7 +105,7 @@ class KubernetesIT {
             get(NETWORK + pod, "/metrics")
                     .body()
                     .lines()
-                    .filter(line -> line.startsWith("swell_nodes_wanted "))
+                    .filter(line -> line.startsWith("swell_nodes_wanted"))
                     .forEach(shown::add);
         }
         return shown;
@@ -118,9 +121,12 @@ class KubernetesIT {
 
     private ForkedJvm start(int number, String component, String... roles) throws IOException {
         String address = NETWORK + number;
+        String name = component + "-" + number;
         api.add(new ApiServer.Pod(
+                name,
                 address,
                 Map.of(
+                        "pod-template-hash", "first",
                         "app.kubernetes.io/name", "swell",
                         "app.kubernetes.io/component", component,
                         "app.kubernetes.io/part-of", "swell")));
@@ -130,16 +136,20 @@ class KubernetesIT {
                 .toArray(String[]::new);
         ForkedJvm jvm = ForkedJvm.of(RootCommand.class, arguments)
                 .environment("POD_IP", address)
+                .environment("SWELL_POOL", component.equals("node") ? "general" : "")
+                .environment("SWELL_NODE_ID", name)
                 .environment("KUBERNETES_SERVICE_HOST", "127.0.0.1")
                 .environment("KUBERNETES_SERVICE_PORT", Integer.toString(api.port()))
                 .jvmFlags(Stream.concat(
                                 api.systemProperties(),
                                 Stream.of(
+                                        "-Dswell.replica-host.resources.cpu=2",
+                                        "-Dswell.replica-host.resources.memory=1300MiB",
                                         "-Dswell.cluster.state-folder=" + volume(number),
                                         "-Dswell.management.host=" + address,
                                         "-Dswell.management.token-file=" + folder.resolve("tokens")))
                         .toArray(String[]::new))
-                .start(component + "-" + number);
+                .start(name);
         jvms.add(jvm);
         return jvm;
     }

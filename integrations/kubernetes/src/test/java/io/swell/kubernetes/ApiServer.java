@@ -16,7 +16,7 @@ import java.util.Map;
 
 /**
  * Stores the Deployment {@code nodes} and its pods. No controller acts on them: a test sets each state. {@code
- * deploy/kubernetes/check/trial} tries the provider on a real Kubernetes.
+ * deploy/kubernetes/check/trial.js} tries the provider on a real Kubernetes.
  */
 final class ApiServer implements AutoCloseable {
 
