@@ -73,6 +73,12 @@ final class Postgres implements QueueKind {
                 job -> task.run(job.id()));
     }
 
+    /** A row whose lease has ended waits behind older ones. With many of those, no node would take the jobs of a frozen one. */
+    @Override
+    public int supply() {
+        return 24;
+    }
+
     @Override
     public List<Rival> rivals() {
         return List.of(

@@ -21,6 +21,11 @@ interface QueueKind {
     /** The worker of one replica of Swell. */
     QueueWorker<?> worker(Queue queue, Task task) throws Exception;
 
+    /** Jobs are added before each fault until so many are unfinished. By default that is more than the nodes do during one. */
+    default int supply() {
+        return 150;
+    }
+
     /** Other ways to consume the queue. */
     List<Rival> rivals();
 

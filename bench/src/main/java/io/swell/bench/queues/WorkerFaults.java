@@ -30,9 +30,6 @@ public final class WorkerFaults implements Bench {
     private static final Duration JOB_TIME = Duration.ofMillis(700);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /** Jobs are added before each fault until so many are unfinished. That is more than the nodes do during one. */
-    private static final int SUPPLY = 150;
-
     @Override
     public String question() {
         return "Is every job done or dead, and none run twice at once, if workers are killed or frozen beyond a lease?";
@@ -161,7 +158,7 @@ public final class WorkerFaults implements Bench {
         }
 
         private void supply() throws Exception {
-            int missing = (int) (SUPPLY - server.unfinished(queue));
+            int missing = (int) (kind.supply() - server.unfinished(queue));
             if (missing > 0) {
                 server.add(queue, jobs, missing);
                 jobs += missing;

@@ -38,6 +38,8 @@ final class ReservedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ReservedConnection.class);
     private static final IdentityHashMap<DataSource, ReservedConnection> BY_POOL = new IdentityHashMap<>();
 
+    private static final String READ_ONLY = "25006";
+
     /** The longest that a renewal waits for the listener. */
     private static final int LISTEN_MILLIS = 200;
 
@@ -118,7 +120,8 @@ final class ReservedConnection {
             usedNanos = System.nanoTime();
             return result;
         } catch (SQLException e) {
-            if (!answers()) {
+            // After a fail-over, a new connection may lead to the new primary.
+            if (READ_ONLY.equals(e.getSQLState()) || !answers()) {
                 giveBack();
             }
             throw e;

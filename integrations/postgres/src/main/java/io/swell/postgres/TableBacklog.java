@@ -8,6 +8,7 @@ import io.swell.worker.counting.CountByRanges.Part;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ final class TableBacklog {
 
     private static final int MOST_DEAD_COUNTED = 1_000_000;
 
-    /** The count of dead rows is used for so many times as long as it took. */
+    /** The count of dead rows is used for so many times as long as it took, and at most for half a minute. */
     private static final int DEAD_COUNT_REUSE = 100;
 
     /** Takes pass over rows without attempts, so these gather at the front. */
@@ -84,7 +85,8 @@ final class TableBacklog {
         String sql = "SELECT count(*) FROM (SELECT FROM %s WHERE done_at IS NULL AND %s LIMIT %s) dead"
                 .formatted(table.name(), JobTable.DEAD, MOST_DEAD_COUNTED);
         dead = connection.query(sql, row -> row.getLong(1)).get(0);
-        deadValidUntilNanos = begun + DEAD_COUNT_REUSE * (System.nanoTime() - begun);
+        deadValidUntilNanos =
+                begun + Math.min(DEAD_COUNT_REUSE * (System.nanoTime() - begun), TimeUnit.SECONDS.toNanos(30));
     }
 
     /** A key is the values of the columns that order the jobs, as text. */
