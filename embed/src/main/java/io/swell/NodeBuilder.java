@@ -9,6 +9,10 @@ import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.service.ServiceFormat;
+import io.swell.replica.service.ServiceHandlers;
+import io.swell.service.ServiceDescription;
+import io.swell.service.ServiceFactory;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
@@ -73,6 +77,17 @@ public final class NodeBuilder {
     }
 
     /**
+     * Registers a service: the deployment's replicas in this process answer calls of this interface.
+     *
+     * @param deployment must be declared under {@code swell.deployments}
+     * @param factory called once for each replica
+     * @throws IllegalArgumentException if the deployment already has a factory, or the interface cannot be a service
+     */
+    public <S> NodeBuilder service(String deployment, Class<S> service, ServiceFactory<? extends S> factory) {
+        return handler(deployment, ServiceDescription.of(service).handlers(factory));
+    }
+
+    /**
      * Registers a worker: the deployment's replicas take jobs from a queue and are not called.
      *
      * @param deployment must be declared under {@code swell.deployments}
@@ -107,6 +122,7 @@ public final class NodeBuilder {
      *
      * @throws InvalidConfiguration if what is under {@code swell} is wrong, a handler has no deployment there, or the seed nodes
      *     have the name of another actor system
+     * @throws IllegalArgumentException if a service has types that cannot be sent; names all of them
      * @throws IllegalStateException if Swell runs in this system already, the system is not a node of an Akka cluster, or Akka,
      *     Jackson or Scala have a version that cannot work
      */
@@ -118,6 +134,7 @@ public final class NodeBuilder {
             Config config = system.settings().config();
             Joining.requireSeedsNamed(system.name(), config);
             requireDeployments(SwellSettings.fromConfig(config));
+            requireSendableServices();
             Swell swell = Swell.start(system, this::registerAll);
             Joining.loopbackNode(system);
             return swell;
@@ -144,6 +161,14 @@ public final class NodeBuilder {
             NodeMetrics metrics = NodeMetrics.get(system);
             registries.forEach(metrics::add);
             metrics.refreshRegularly();
+        }
+    }
+
+    private void requireSendableServices() {
+        for (RequestHandlerFactory factory : handlers.values()) {
+            if (factory instanceof ServiceHandlers<?> service) {
+                ServiceFormat.requireSendable(service.description(), system);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.Libraries;
 import io.swell.node.ProcessParts;
@@ -13,25 +14,34 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.services.ServiceClient;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.CurrentReplica;
+import io.swell.replica.service.ServiceFormat;
+import io.swell.service.ServiceDescription;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Swell in an actor system: one per system, found with {@link #get}. The system must be an Akka Cluster node; what it
@@ -40,6 +50,8 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class Swell implements Extension {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Swell.class);
 
     private static final ExtensionId<Swell> ID = new ExtensionId<>() {
         @Override
@@ -62,6 +74,7 @@ public final class Swell implements Extension {
     private final ActorSystem<?> system;
     private final SwellSettings settings;
     private final ProcessParts parts;
+    private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
 
     private Swell(ActorSystem<?> system, SwellSettings settings) {
@@ -123,22 +136,91 @@ public final class Swell implements Extension {
      */
     public <Req, Res> DeploymentHandle<Req, Res> handle(
             String deployment, Class<Req> requestType, Class<Res> responseType) {
+        return handle(deployment, TypeRef.of(requestType), TypeRef.of(responseType));
+    }
+
+    /** The same with a generic response: {@code handle("items", Query.class, new TypeRef<Page<Item>>() {})}. */
+    public <Req, Res> DeploymentHandle<Req, Res> handle(
+            String deployment, Class<Req> requestType, TypeRef<Res> responseType) {
+        return handle(deployment, TypeRef.of(requestType), responseType);
+    }
+
+    /** The same with generic types. */
+    public <Req, Res> DeploymentHandle<Req, Res> handle(
+            String deployment, TypeRef<Req> requestType, TypeRef<Res> responseType) {
         DeploymentId id = new DeploymentId(deployment);
         DeploymentHandle<Req, Res> handle = new DeploymentHandle<>(
                 id,
                 () -> parts.spawnHandle(id),
                 system,
-                responseType,
+                responseType.rawClass(),
                 settings.handle().requestTimeout());
-        PayloadFormat.get(system).declare(requestType);
-        parts.handlers().noteHandle(id, requestType, responseType);
+        PayloadFormat format = PayloadFormat.get(system);
+        format.declare(requestType.type());
+        format.declare(responseType.type());
+        if (responseType.type() instanceof Class<?> raw && raw.getTypeParameters().length > 0) {
+            declareTypeArguments(id, raw);
+        }
+        parts.handlers().noteHandle(id, requestType.type(), responseType.type());
         CurrentReplica.actor().ifPresent(handle::restWith);
         return handle;
     }
 
+    /** A call with a raw type may work as long as its replica is in this process, so the program is told now. */
+    private void declareTypeArguments(DeploymentId deployment, Class<?> raw) {
+        if (withRawTypes.add(deployment)
+                && !parts.handlers().declareTypes(deployment, handlerClassOf(deployment), PayloadFormat.get(system))) {
+            LOG.info(
+                    "A handle's response type has no type arguments, so answers from other nodes fail unless Swell.accept names"
+                            + " their classes; use a TypeRef. deployment={} type={}",
+                    deployment,
+                    raw.getName());
+        }
+    }
+
+    private String handlerClassOf(DeploymentId deployment) {
+        return settings.deployments().stream()
+                .filter(it -> it.id().equals(deployment))
+                .findAny()
+                .map(DeploymentConfig::handler)
+                .orElse("");
+    }
+
+    /**
+     * Creates a client of a service: each call of one of its methods is a call of the deployment. It is thread-safe and lives as
+     * long as a {@linkplain #handle handle}. {@link Clients} sets its options and closes it.
+     *
+     * @param deployment its name; it may be deployed later
+     * @throws IllegalArgumentException if the interface cannot be a service, or has types that cannot be sent; names all of them
+     */
+    public <S> S client(String deployment, Class<S> service) {
+        ServiceDescription<S> description = ServiceDescription.of(service);
+        ServiceFormat format = new ServiceFormat(description, system);
+        parts.handlers().noteClient(new DeploymentId(deployment), description);
+        DeploymentHandle<Object, Object> handle = handle(deployment, Object.class, Object.class);
+        return service.cast(new ServiceClient(service, format, handle, CallOptions.defaults()).newProxy());
+    }
+
+    /** Creates a client that calls a service or a handler with JSON. It lives as long as a {@linkplain #handle handle}. */
+    public JsonClient jsonClient(String deployment) {
+        DeploymentId id = new DeploymentId(deployment);
+        String handlerClass = handlerClassOf(id);
+        return new JsonClient(handle(deployment, Object.class, JsonCall.Reply.class), () -> parts.handlers()
+                .serviceOf(id, handlerClass));
+    }
+
+    /**
+     * The interface of a service, if this process has registered it, has created a client for it, or has the class that its
+     * configuration file names as {@code handler}.
+     */
+    public Optional<ServiceDescription<?>> describe(String deployment) {
+        DeploymentId id = new DeploymentId(deployment);
+        return parts.handlers().serviceOf(id, handlerClassOf(id));
+    }
+
     /**
      * Accepts objects of these classes in requests and responses from other processes. Needed only for classes that no handle or
-     * handler of this process declares: the elements of a {@code List}, and the request type of a handler written as a lambda.
+     * handler of this process declares: subclasses in a field of type {@code Object}, and the request type of a handler written as a lambda.
      */
     public void accept(Class<?>... messageClasses) {
         for (Class<?> type : messageClasses) {

@@ -7,6 +7,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.service.MethodCall;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.ParentRequest;
@@ -147,7 +148,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         }
         CallChain inherited = parent == null ? CallChain.NONE : parent.chainTo(deployment);
         CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
-        Tracing.Step step = TRACING.call(deployment, context);
+        Tracing.Step step = TRACING.call(deployment, context.withMethod(MethodCall.methodOf(request)));
         ActorRef<HandleCommand> handle = actor();
         HandleCommand.Ticket ticket = new HandleCommand.Ticket();
         CompletionStage<RequestOutcome> outcome = AskPattern.ask(

@@ -9,7 +9,10 @@ import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A request ended without an answer of user code. Has no stack trace, which would only show the handle. */
+/**
+ * A request ended without an answer of user code. It has a stack trace only if a blocking call threw it. If a method of a service
+ * failed, the cause has the stack trace at the replica.
+ */
 public final class RequestFailure extends RuntimeException {
 
     /** How a request failed. */
@@ -57,11 +60,26 @@ public final class RequestFailure extends RuntimeException {
 
     /** @param requestId names the request; empty if nothing does */
     public RequestFailure(RequestOutcome.Failure failure, String requestId) {
-        super(failure.message() + (requestId.isEmpty() ? "" : " [request " + requestId + "]"), null, false, false);
+        this(failure, requestId, false);
+    }
+
+    private RequestFailure(RequestOutcome.Failure failure, String requestId, boolean hasStackTrace) {
+        super(
+                failure.message() + (requestId.isEmpty() ? "" : " [request " + requestId + "]"),
+                failure instanceof RequestOutcome.HandlerFailed failed
+                        ? failed.cause().orElse(null)
+                        : null,
+                false,
+                hasStackTrace);
         this.requestId = requestId;
         this.failure = failure;
         this.kind = Kind.of(failure);
         this.retryable = !failure.begun();
+    }
+
+    /** The same failure with the stack trace of this thread, for a caller that waited for it. */
+    public RequestFailure thrownHere() {
+        return new RequestFailure(failure, requestId, true);
     }
 
     public Kind kind() {

@@ -1,12 +1,19 @@
 package io.swell.replica;
 
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.trace.ParentRequest;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Information for user code about a request. Thread-safe. */
 public interface RequestContext {
+
+    /** The request that this thread works on: in a method of a service, in {@code handle}, in a job, or {@link #within}. */
+    static Optional<RequestContext> current() {
+        return ParentRequest.current() instanceof RequestContext request ? Optional.of(request) : Optional.empty();
+    }
 
     ReplicaId replica();
 

@@ -114,6 +114,11 @@ public final class SwellTestKit implements AutoCloseable {
         return swell.handle(deployment, requestType, responseType);
     }
 
+    /** As {@link Swell#client}. */
+    public <S> S client(String deployment, Class<S> service) {
+        return swell.client(deployment, service);
+    }
+
     /** Stops all replicas at once. */
     @Override
     public void close() {

@@ -5,9 +5,11 @@ import io.swell.cli.operate.OperatorCall;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.service.JsonMethodCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,11 +22,12 @@ import picocli.CommandLine.Parameters;
         name = "call",
         description = {
             "Call a deployment with JSON, and print its response.",
-            "Request and response have the fields of the types that the handler declares."
+            "Request and response have the fields of the types that the handler declares.",
+            "For a method with several parameters, the request is an object with their names, or an array."
         })
 final class CallCommand extends Subcommand {
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The deployment, or NAME.METHOD for a service.")
     private String name = "";
 
     @Parameters(
@@ -51,14 +54,20 @@ final class CallCommand extends Subcommand {
     @Override
     public Integer call() throws NotDone, IOException {
         Flags flags = new Flags();
-        DeploymentId deployment = flags.deployment(name);
-        flags.require(example || request != null, "JSON", "must be the request; --example prints one", "");
+        String[] parts = name.split("\\.", 2);
+        DeploymentId deployment = flags.deployment(parts[0]);
+        String method = parts.length == 1 ? "" : parts[1];
+        flags.require(parts.length == 1 || JsonMethodCall.isName(method), "METHOD", JsonMethodCall.RULE, method);
+        flags.require(
+                example || request != null || !method.isEmpty(),
+                "JSON",
+                "must be the request; --example prints one",
+                "");
         flags.require(!example || request == null, "JSON", "must be left out with --example", String.valueOf(request));
         Optional<Duration> limit = Optional.ofNullable(timeout).map(text -> flags.duration("--timeout", text));
-        OperatorCall call = new OperatorCall(node.connect(flags), deployment, limit, node.json());
-        streams()
-                .out()
-                .println(request == null ? call.examples() : call.response(request.equals("-") ? input() : request));
+        OperatorCall call = new OperatorCall(node.connect(flags), deployment, method, limit, node.json());
+        String json = Objects.requireNonNullElse(request, "null");
+        streams().out().println(example ? call.examples() : call.response(json.equals("-") ? input() : json));
         return ExitCode.OK;
     }
 

@@ -8,19 +8,23 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.input.LogText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * A call through the endpoint of a node, and its answer as text for a terminal.
  *
+ * @param method of a service; empty for a handler
  * @param timeout empty for the default of the node
  * @param wholeAnswer whether to return the node's JSON as it is
  */
 public record OperatorCall(
-        NodeConnection node, DeploymentId deployment, Optional<Duration> timeout, boolean wholeAnswer) {
+        NodeConnection node, DeploymentId deployment, String method, Optional<Duration> timeout, boolean wholeAnswer) {
 
     /** Keeps all digits of a number. */
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -47,8 +51,11 @@ public record OperatorCall(
     }
 
     private JsonNode send(String route, String body) throws NotDone {
-        String query =
-                timeout.map(limit -> "?timeout=" + DurationText.of(limit)).orElse("");
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        timeout.ifPresent(limit -> query.add("timeout=" + DurationText.of(limit)));
+        if (!method.isEmpty()) {
+            query.add("method=" + URLEncoder.encode(method, StandardCharsets.UTF_8));
+        }
         JsonNode answer;
         try {
             answer = JSON.readTree(node.post("/deployments/" + deployment + "/" + route + query, body));

@@ -100,7 +100,7 @@ class UserClassesTest {
                                 .contains("was: acme.Shout ("),
                         line -> assertThat(line)
                                 .startsWith(
-                                        "swell.deployments.swapped.handler acme.Seven implements neither RequestHandler nor RequestHandlerFactory ("));
+                                        "swell.deployments.swapped.handler acme.Seven implements neither RequestHandler nor RequestHandlerFactory, nor the interface of a service ("));
         assertThat(swell("", "check", config))
                 .as("without --class-path, only the nodes may have the classes")
                 .isEqualTo(ExitCode.OK);

@@ -14,6 +14,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
 import io.swell.node.management.access.Visitor;
@@ -22,6 +23,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.WrittenDuration;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.service.JsonMethodCall;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +39,8 @@ import java.util.function.Function;
  * POST /deployments/NAME/call?timeout=5s   the request as JSON; answers {"response": …}
  * POST /deployments/NAME/example           answers {"request": …, "response": …}; no GET, since it may start a replica
  * </pre>
+ *
+ * <p>For a service, both take {@code ?method=NAME}.
  */
 final class CallRoutes {
 
@@ -83,15 +87,20 @@ final class CallRoutes {
 
     /** @param path one of {@link #PATHS} */
     CompletionStage<HttpResponse> answer(HttpRequest request, Visitor visitor, DeploymentId deployment, String path) {
-        Duration timeout =
-                timeout(QueryString.fields(request, Set.of("timeout")).path("timeout"));
+        JsonNode query = QueryString.fields(request, Set.of("timeout", "method"));
+        Duration timeout = timeout(query.path("timeout"));
+        String method = query.path("method").asText("");
+        if (!method.isEmpty() && !JsonMethodCall.isName(method)) {
+            throw Refusal.badRequest("method", JsonMethodCall.RULE, method);
+        }
         return RequestBody.read(request, system, JsonCall.MOST_BYTES).thenCompose(body -> {
             boolean isExample = path.equals("example");
+            String json = body.isBlank() && !method.isEmpty() ? "null" : body;
             if (!isExample) {
-                RequestBody.requireJson(body, DEEPEST, "must be one JSON value, with text in double quotes");
+                RequestBody.requireJson(json, DEEPEST, "must be one JSON value, with text in double quotes");
             }
-            CompletableFuture<JsonCall.Reply> call =
-                    call(deployment, isExample ? JsonCall.EXAMPLES : new JsonCall(body), timeout);
+            CompletableFuture<JsonCall.Reply> call = call(
+                    deployment, JsonMethodCall.of(method, isExample ? JsonCall.EXAMPLES : new JsonCall(json)), timeout);
             CompletableFuture<Result> result = call.whenComplete((reply, failure) -> freeCalls.release())
                     .thenApply(reply -> answered(reply, isExample))
                     .exceptionallyCompose(failure -> failed(deployment, failure))
@@ -115,13 +124,13 @@ final class CallRoutes {
                                 "timeout", "must be a duration above 0, such as 30s", parameter.asText()));
     }
 
-    private CompletableFuture<JsonCall.Reply> call(DeploymentId deployment, JsonCall call, Duration timeout) {
+    private CompletableFuture<JsonCall.Reply> call(DeploymentId deployment, Object call, Duration timeout) {
         if (!freeCalls.tryAcquire()) {
             throw new Refusal(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     "this endpoint already has " + MOST_CALLS + " calls under way; try again, or use another node");
         }
-        try (DeploymentHandle<JsonCall, JsonCall.Reply> handle = new DeploymentHandle<>(
+        try (DeploymentHandle<Object, JsonCall.Reply> handle = new DeploymentHandle<>(
                 deployment, newHandle.apply(deployment), system, JsonCall.Reply.class, timeout)) {
             return handle.call(call).toCompletableFuture();
         }
@@ -142,6 +151,12 @@ final class CallRoutes {
     }
 
     private static Result answered(JsonCall.Reply reply, boolean isExample) {
+        if (!reply.thrown().isEmpty()) {
+            ObjectNode thrown = error(reply.thrown() + ": " + reply.refusal()).put("exception", reply.thrown());
+            return new Result(
+                    StatusCodes.UNPROCESSABLE_CONTENT,
+                    thrown.putRawValue("fields", new RawValue(reply.json())).toString());
+        }
         if (!reply.refusal().isEmpty()) {
             return Result.failure(StatusCodes.BAD_REQUEST, reply.refusal());
         }

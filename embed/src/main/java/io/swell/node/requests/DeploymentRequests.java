@@ -138,6 +138,7 @@ final class DeploymentRequests {
                 request.waitedNanos() / 1_000,
                 request.tookNanos() / 1_000,
                 failure,
-                error);
+                error,
+                request.context().method());
     }
 }

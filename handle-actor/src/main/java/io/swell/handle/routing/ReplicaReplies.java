@@ -5,6 +5,7 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.service.Thrown;
 import java.util.function.Supplier;
 
 /**
@@ -47,7 +48,14 @@ public final class ReplicaReplies {
             attempt.replica().drains(); // before the controller says so
             attempt.call().sawCrash |= reply.crashed();
         }
-        ongoing.answered(attempt, () -> new HandlerFailed(ongoing.deployment, reply.errorType(), reply.message()), now);
+        ongoing.answered(
+                attempt,
+                () -> new HandlerFailed(
+                        ongoing.deployment,
+                        reply.errorType(),
+                        reply.message(),
+                        reply.thrown().map(Thrown::standIn)),
+                now);
         dispatcher.slotFreed(now);
         return true;
     }

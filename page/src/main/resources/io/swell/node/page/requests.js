@@ -100,13 +100,13 @@ function list(title) {
 }
 
 /** @param {NotableRequest} request */
-function row({ id, at, tookSeconds, waitedSeconds, caller, traceId, error }) {
+function row({ id, at, tookSeconds, waitedSeconds, caller, method, traceId, error }) {
   return h(
     "li",
     {},
     h("time", { datetime: at }, clock(Date.parse(at) / 1000)),
     h("strong", {}, duration(tookSeconds)),
     h("p", {}, error ?? `${duration(waitedSeconds)} of it waiting for a replica`),
-    h("small", {}, `${id} from ${caller}` + (traceId ? `, trace ${traceId}` : "")),
+    h("small", {}, (method ? `${method}: ` : "") + `${id} from ${caller}` + (traceId ? `, trace ${traceId}` : "")),
   );
 }

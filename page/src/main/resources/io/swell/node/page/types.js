@@ -170,6 +170,7 @@
  * @property {number} tookSeconds the waiting included
  * @property {number} waitedSeconds
  * @property {string} caller address of a node
+ * @property {string} [method]
  * @property {string} [traceId]
  * @property {string} [error]
  */

@@ -3,15 +3,17 @@ package io.swell.replica.factory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.service.ServiceDescription;
 import io.swell.shared.input.Failures;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handler class of a deployment: a {@link RequestHandlerFactory}, or a {@link RequestHandler} with a constructor.
+ * The handler class of a deployment: a {@link RequestHandlerFactory}, or a {@link RequestHandler} or a service with a constructor.
  */
 final class HandlerClass implements RequestHandlerFactory {
 
@@ -38,8 +40,11 @@ final class HandlerClass implements RequestHandlerFactory {
     }
 
     private void check() throws HandlerUnusableException {
-        if (!isFactory() && !RequestHandler.class.isAssignableFrom(type)) {
-            throw unusable("implements neither RequestHandler nor RequestHandlerFactory");
+        if (!isFactory()
+                && !RequestHandler.class.isAssignableFrom(type)
+                && service().isEmpty()) {
+            throw unusable(
+                    "implements neither RequestHandler nor RequestHandlerFactory, nor the interface of a service");
         }
         if (type.isInterface() || Modifier.isAbstract(type.getModifiers())) {
             throw unusable("is abstract; name a class that can be created");
@@ -56,19 +61,38 @@ final class HandlerClass implements RequestHandlerFactory {
         }
     }
 
+    /** Empty for a handler or a factory, whatever else it implements. */
+    Optional<ServiceDescription<?>> service() throws HandlerUnusableException {
+        try {
+            return isFactory() || RequestHandler.class.isAssignableFrom(type)
+                    ? Optional.empty()
+                    : ServiceDescription.ofImplementation(type);
+        } catch (IllegalArgumentException e) {
+            throw unusable("is no usable service: " + e.getMessage());
+        }
+    }
+
     private boolean isFactory() {
         return RequestHandlerFactory.class.isAssignableFrom(type);
     }
 
     @Override
     public RequestHandler<?, ?> create(ReplicaContext context) throws Exception {
-        Constructor<?> plain = constructor();
         if (isFactory()) {
-            return ((RequestHandlerFactory) construct(Objects.requireNonNull(plain))).create(context);
+            return ((RequestHandlerFactory) construct(Objects.requireNonNull(constructor()))).create(context);
         }
+        Optional<ServiceDescription<?>> service = service();
+        return service.isPresent() ? serve(service.get(), context) : (RequestHandler<?, ?>) instance(context);
+    }
+
+    private <S> RequestHandler<?, ?> serve(ServiceDescription<S> service, ReplicaContext context) throws Exception {
+        return service.handlers(replica -> service.type().cast(instance(replica)))
+                .create(context);
+    }
+
+    private Object instance(ReplicaContext context) throws Exception {
         Constructor<?> withContext = constructor(ReplicaContext.class);
-        return (RequestHandler<?, ?>)
-                (withContext == null ? construct(Objects.requireNonNull(plain)) : construct(withContext, context));
+        return withContext == null ? construct(Objects.requireNonNull(constructor())) : construct(withContext, context);
     }
 
     private @Nullable Constructor<?> constructor(Class<?>... parameters) {

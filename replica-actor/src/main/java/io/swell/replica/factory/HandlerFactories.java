@@ -4,10 +4,13 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.host.HostedEntry;
+import io.swell.replica.service.ServiceHandlers;
+import io.swell.service.ServiceDescription;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Creates the handlers of replicas: by the factory that was registered in code, or else by the configured class.
@@ -24,6 +28,8 @@ public final class HandlerFactories {
 
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
     private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
+    private final Map<DeploymentId, ServiceDescription<?>> servicesOfClients = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ServiceDescription<?>>> servicesOfClasses = new ConcurrentHashMap<>();
     private final ClassLoader classLoader;
 
     /** @param classLoader for the configured classes */
@@ -72,12 +78,59 @@ public final class HandlerFactories {
     }
 
     /** Notes the types of a handle in this process. They are used for a registered handler that declares none, such as a lambda. */
-    public void noteHandle(DeploymentId deployment, Class<?> request, Class<?> response) {
+    public void noteHandle(DeploymentId deployment, Type request, Type response) {
         if (registered.containsKey(deployment) && request != Object.class) {
             typesOfHandles
                     .computeIfAbsent(deployment, id -> ConcurrentHashMap.newKeySet())
                     .add(new HandlerTypes(request, response));
         }
+    }
+
+    /** Notes the interface of a client in this process. */
+    public void noteClient(DeploymentId deployment, ServiceDescription<?> service) {
+        servicesOfClients.put(deployment, service);
+    }
+
+    /**
+     * The interface of a service that is registered in this process, or else that of a client, or else that of the configured class.
+     *
+     * @param handlerClass blank for none
+     */
+    public Optional<ServiceDescription<?>> serviceOf(DeploymentId deployment, String handlerClass) {
+        if (registered.get(deployment) instanceof ServiceHandlers<?> service) {
+            return Optional.of(service.description());
+        }
+        return Optional.<ServiceDescription<?>>ofNullable(servicesOfClients.get(deployment))
+                .or(() -> servicesOfClasses.computeIfAbsent(handlerClass.strip(), this::serviceOf));
+    }
+
+    private Optional<ServiceDescription<?>> serviceOf(String handlerClass) {
+        try {
+            return HandlerClass.load(handlerClass, classLoader).service();
+        } catch (HandlerUnusableException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Lets a process that may run no replica accept the types that the deployment's handler declares, as far as it has its code.
+     *
+     * @param handlerClass blank for none
+     * @return whether it found such a handler
+     */
+    public boolean declareTypes(DeploymentId deployment, String handlerClass, PayloadFormat format) {
+        RequestHandlerFactory factory = registered.get(deployment);
+        Optional<Class<?>> named = factoryClass(deployment, handlerClass);
+        List<HandlerTypes> found = Stream.of(
+                        named.flatMap(HandlerTypes::ofFactory).stream(),
+                        named.filter(RequestHandler.class::isAssignableFrom).flatMap(HandlerTypes::of).stream(),
+                        Stream.ofNullable(factory)
+                                .flatMap(it -> HandlersInCode.of(it).stream())
+                                .flatMap(it -> HandlerTypes.of(it).stream()))
+                .flatMap(it -> it)
+                .toList();
+        found.forEach(types -> format.declare(types.response()));
+        return !found.isEmpty();
     }
 
     /** The types that the handler declares, or else its factory, or else all its handles in this process. */
@@ -92,7 +145,7 @@ public final class HandlerFactories {
         RequestHandlerFactory factory = registered.get(deployment);
         try {
             return Optional.of(factory != null ? factory.getClass() : classLoader.loadClass(handlerClass.strip()));
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException | LinkageError e) {
             return Optional.empty();
         }
     }

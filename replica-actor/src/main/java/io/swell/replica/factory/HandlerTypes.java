@@ -1,10 +1,10 @@
 package io.swell.replica.factory;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.protocol.payload.GenericTypes;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** The types of a handler's requests and responses, by which calls in JSON are converted. */
@@ -12,13 +12,16 @@ public record HandlerTypes(Type request, Type response) {
 
     /** @param handler a subtype of {@link RequestHandler}; empty for lambdas, wildcards and generic classes */
     static Optional<HandlerTypes> of(Type handler) {
-        TypeFactory types = TypeFactory.defaultInstance();
-        JavaType[] parameters = types.findTypeParameters(types.constructType(handler), RequestHandler.class);
-        boolean isPlainClass = handler instanceof Class<?> type && type.getTypeParameters().length == 0;
-        // Jackson resolves what is left open to Object.
-        return parameters.length == 2 && (isPlainClass || !parameters[0].isJavaLangObject())
-                ? Optional.of(new HandlerTypes(parameters[0], parameters[1]))
-                : Optional.empty();
+        GenericTypes types = GenericTypes.of(handler);
+        Type request = types.resolve(RequestHandler.class.getTypeParameters()[0]);
+        Type response = types.resolve(RequestHandler.class.getTypeParameters()[1]);
+        boolean isDeclared = request != Object.class
+                || (handler instanceof Class<?> type && type.getTypeParameters().length == 0 && !isRaw(type));
+        return isDeclared ? Optional.of(new HandlerTypes(request, response)) : Optional.empty();
+    }
+
+    private static boolean isRaw(Class<?> handler) {
+        return Arrays.asList(handler.getGenericInterfaces()).contains(RequestHandler.class);
     }
 
     /** The types in the result of a factory's {@code create}. */

@@ -21,6 +21,8 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.UnreadableRequest;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.util.Optional;
@@ -54,20 +56,11 @@ public final class Answers {
         this.whenSent = whenSent;
     }
 
-    Object read(Execute execute) throws Unreadable {
+    Object read(Execute execute) throws UnreadableRequest {
         try {
             return execute.request().decode(serialization);
         } catch (NotSerializableException e) {
-            throw new Unreadable(e);
-        }
-    }
-
-    /** A request that this process cannot decode, so that its handler has not run. */
-    private static final class Unreadable extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        Unreadable(NotSerializableException cause) {
-            super(cause.getMessage(), cause);
+            throw new UnreadableRequest(e);
         }
     }
 
@@ -117,7 +110,7 @@ public final class Answers {
         String event = errorType.equals(HandlerFailed.REQUEST_UNREADABLE)
                 ? "Request cannot be read"
                 : "Response cannot be sent";
-        String why = failure instanceof NotSerializableException || failure instanceof Unreadable
+        String why = failure instanceof NotSerializableException || failure instanceof UnreadableRequest
                 ? Failures.message(failure)
                 : Failures.type(failure) + ": " + Failures.message(failure);
         traces.next(nanoTime.getAsLong())
@@ -129,11 +122,16 @@ public final class Answers {
         if (failure instanceof TryAgain) {
             return fail(execute, HandlerFailed.TRY_AGAIN, Failures.message(failure), inLine);
         }
-        if (failure instanceof Unreadable) {
+        if (failure instanceof UnreadableRequest) {
             return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, inLine);
         }
-        traces.next(nanoTime.getAsLong()).ifPresent(leftOut -> log.handlerFailed(execute.callId(), leftOut, failure));
-        return fail(execute, Failures.type(failure), Failures.message(failure), inLine);
+        traces.next(nanoTime.getAsLong()).ifPresent(leftOut -> log.handlerFailed(execute.context(), leftOut, failure));
+        Optional<Thrown> thrown = execute.method().isEmpty() ? Optional.empty() : Optional.of(Thrown.of(failure));
+        return channel.answer(
+                new RequestFailed(
+                        execute.requestId(), Failures.type(failure), Failures.message(failure), inLine, false, thrown),
+                execute.replyTo(),
+                whenSent);
     }
 
     /** The replica stops before the request has ended. */

@@ -5,8 +5,13 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.service.ServiceHandler;
+import io.swell.service.HealthCheck;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.UnreadableRequest;
+import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.protocol.service.MethodCall;
 import io.swell.shared.timer.SameThread;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,6 +27,9 @@ final class GuardedHandler {
 
     /** The outcome of a call: a value, a failure, or neither if user code answered null. */
     record Outcome(@Nullable Object value, @Nullable Throwable failure) {}
+
+    private static final String NO_SERVICE =
+            "it has a handler and no methods; call it through a handle, or without a method";
 
     private static final Outcome NOTHING = new Outcome(null, null);
 
@@ -55,9 +63,13 @@ final class GuardedHandler {
 
     /** Name of the handler's class. The JVM gives lambdas a name that says no more than which class contains them. */
     String className() {
-        String name = handler.getClass().getName();
+        String name = userObject().getClass().getName();
         int lambda = name.indexOf("$$Lambda");
         return lambda < 0 ? name : name.substring(0, lambda) + " (lambda)";
+    }
+
+    private Object userObject() {
+        return handler instanceof ServiceHandler service ? service.service() : handler;
     }
 
     CompletionStage<Outcome> start(ReplicaContext context) {
@@ -71,6 +83,13 @@ final class GuardedHandler {
     }
 
     private @Nullable CompletionStage<?> answer(Object request, RequestContext context) throws Exception {
+        if (handler instanceof ServiceHandler) {
+            return handler.handle(request, context);
+        } else if (request instanceof JsonMethodCall) {
+            return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(NO_SERVICE));
+        } else if (request instanceof MethodCall) {
+            throw new UnreadableRequest(NO_SERVICE);
+        }
         return request instanceof JsonCall call
                 ? jsonCalls.answer(call, handler, context)
                 : handler.handle(request, context);
@@ -87,6 +106,9 @@ final class GuardedHandler {
 
     /** Whether the handler has a health check. */
     boolean hasCheck() {
+        if (handler instanceof ServiceHandler) {
+            return userObject() instanceof HealthCheck;
+        }
         try {
             return handler.getClass().getMethod("check").getDeclaringClass() != RequestHandler.class;
         } catch (NoSuchMethodException e) {

@@ -6,6 +6,7 @@ import io.swell.shared.input.Failures;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,9 +54,10 @@ public final class ReplicaLog {
     }
 
     /** @param leftOut failures since the last one that was logged */
-    void handlerFailed(String requestId, long leftOut, Throwable failure) {
+    void handlerFailed(CallContext call, long leftOut, Throwable failure) {
         withTrace(
-                "Handler failed. replica=" + source + " requestId=" + requestId + " failuresNotLogged=" + leftOut,
+                "Handler failed. replica=" + source + (call.method().isEmpty() ? "" : " method=" + call.method())
+                        + " requestId=" + call.requestId() + " failuresNotLogged=" + leftOut,
                 failure);
     }
 

@@ -11,6 +11,7 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.trace.CallChain;
 import java.time.Duration;
 import java.util.Set;
@@ -194,7 +195,8 @@ final class ServedCalls implements Work {
 
     /** The streams in a response that no caller waits for are never read. */
     private boolean keepsSlotForStreams(ActiveRequest request, Outcome outcome) {
-        Set<ActorRef<Void>> streams = ResponseStreams.of(outcome.value(), site.system());
+        Set<ActorRef<Void>> streams = ResponseStreams.of(
+                outcome.value() instanceof Returned it ? it.result().local() : outcome.value(), site.system());
         if (streams.isEmpty() || request.isAbandoned() || !requests.stream(request, streams)) {
             return false;
         }

@@ -81,7 +81,7 @@ final class HandlerFactoriesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "NoHandler | implements neither RequestHandler nor RequestHandlerFactory",
+                "NoHandler | implements neither RequestHandler nor RequestHandlerFactory, nor the interface of a service",
                 "Abstract | is abstract; name a class that can be created",
                 "Hidden | must be public",
                 "Inner | must be static, as a class inside another",

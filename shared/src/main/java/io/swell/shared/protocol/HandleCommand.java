@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
@@ -89,17 +90,24 @@ public sealed interface HandleCommand {
      *
      * @param inLine as in {@link RequestCompleted}
      * @param crashed whether the replica itself has failed, perhaps because of this request. Always false from older versions
+     * @param thrown what a method of a service threw
      */
     record RequestFailed(
             long requestId,
             String errorType,
             String message,
             boolean inLine,
-            @JsonInclude(Include.NON_DEFAULT) boolean crashed)
+            @JsonInclude(Include.NON_DEFAULT) boolean crashed,
+            @JsonInclude(Include.NON_ABSENT) Optional<Thrown> thrown)
             implements HandleCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestFailed {}
+
+        /** A failure without a stack trace. */
+        public RequestFailed(long requestId, String errorType, String message, boolean inLine, boolean crashed) {
+            this(requestId, errorType, message, inLine, crashed, Optional.empty());
+        }
 
         /** A failure of the request only. */
         public RequestFailed(long requestId, String errorType, String message, boolean inLine) {

@@ -54,7 +54,24 @@ public record NotableRequests(
             long waitedMicros,
             long tookMicros,
             String failure,
-            String error) {}
+            String error,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String method) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Notable {}
+
+        /** A request to a handler, which has no method. */
+        public Notable(
+                String requestId,
+                String traceId,
+                long at,
+                long waitedMicros,
+                long tookMicros,
+                String failure,
+                String error) {
+            this(requestId, traceId, at, waitedMicros, tookMicros, failure, error, "");
+        }
+    }
 
     /**
      * The waits of the requests that ended in one step of time.

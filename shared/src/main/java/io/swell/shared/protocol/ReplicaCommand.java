@@ -21,7 +21,7 @@ public sealed interface ReplicaCommand {
      * {@link HandleCommand.RequestRefused}.
      *
      * <p>The two waiting times let a full replica serve all processes in the order of their requests. Older versions do
-     * not send the three parts of a
+     * not send the four parts of a
      * {@link CallContext} and the four of a {@link CallChain}.
      *
      * @param requestId unique among the requests of {@code replyTo}
@@ -40,6 +40,7 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callId,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String traceparent,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String tracestate,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String method,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> callers,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
             @JsonInclude(Include.NON_DEFAULT) boolean repeated,
@@ -68,6 +69,7 @@ public sealed interface ReplicaCommand {
                     context.requestId(),
                     context.traceparent(),
                     context.tracestate(),
+                    context.method(),
                     chain.callers(),
                     chain.cycle(),
                     chain.repeated(),
@@ -76,7 +78,7 @@ public sealed interface ReplicaCommand {
 
         /** The caller's context. */
         public CallContext context() {
-            return new CallContext(callId, traceparent, tracestate);
+            return new CallContext(callId, traceparent, tracestate, method);
         }
 
         public CallChain chain() {

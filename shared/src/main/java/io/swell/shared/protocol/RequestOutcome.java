@@ -121,8 +121,10 @@ public sealed interface RequestOutcome {
      * User code threw an exception, or the request or response could not be encoded or decoded.
      *
      * @param errorType class of the exception, or one of the constants
+     * @param cause stands in for what a method of a service threw, with its stack trace
      */
-    record HandlerFailed(DeploymentId deployment, String errorType, String error) implements Failure {
+    record HandlerFailed(DeploymentId deployment, String errorType, String error, Optional<Throwable> cause)
+            implements Failure {
 
         /** The request cannot be encoded; user code has not run, and would not the next time. */
         public static final String REQUEST_UNSENDABLE = "RequestUnsendable";
@@ -146,6 +148,16 @@ public sealed interface RequestOutcome {
         /** User code declined the request without any effect. Qualified, unlike the names of other exceptions. */
         public static final String TRY_AGAIN = "io.swell.replica.TryAgain";
 
+        /** A failure without a stack trace. */
+        public HandlerFailed(DeploymentId deployment, String errorType, String error) {
+            this(deployment, errorType, error, Optional.empty());
+        }
+
+        /** Whether a replica of an older version was sent a kind of request that it does not have. */
+        private boolean isTooNew() {
+            return error.contains("class io.swell.shared.protocol.service.") && error.contains(" is not known");
+        }
+
         @Override
         public boolean begun() {
             return !errorType.equals(TRY_AGAIN);
@@ -155,7 +167,11 @@ public sealed interface RequestOutcome {
         public String message() {
             return switch (errorType) {
                 case REQUEST_UNSENDABLE, REQUEST_TOO_LARGE -> "the request cannot be sent: " + error;
-                case REQUEST_UNREADABLE -> "deployment " + deployment + " cannot read the request: " + error;
+                case REQUEST_UNREADABLE ->
+                    "deployment " + deployment + " cannot read the request: "
+                            + (isTooNew()
+                                    ? "its replica's node runs a version of Swell without services; upgrade it"
+                                    : error);
                 case RESPONSE_UNSENDABLE, RESPONSE_TOO_LARGE ->
                     "the response of deployment " + deployment + " cannot be sent: " + error;
                 case RESPONSE_UNREADABLE -> "the response of deployment " + deployment + " cannot be read: " + error;

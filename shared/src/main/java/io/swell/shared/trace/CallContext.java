@@ -1,5 +1,6 @@
 package io.swell.shared.trace;
 
+import io.swell.shared.id.DeploymentId;
 import java.util.HexFormat;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param requestId names the request in logs and failures; empty from callers of an older version
  * @param traceparent its place in a trace, as W3C Trace Context writes it; empty for none
  * @param tracestate data of tracing systems in addition; empty for none
+ * @param method of a service; empty for a call of a handler
  */
-public record CallContext(String requestId, String traceparent, String tracestate) {
+public record CallContext(String requestId, String traceparent, String tracestate, String method) {
 
     /** For a call without a context. */
     public static final CallContext NONE = new CallContext("", "", "");
@@ -24,6 +26,19 @@ public record CallContext(String requestId, String traceparent, String tracestat
     private static final int TRACE_ID_END = 35;
     private static final Pattern ID = Pattern.compile("[!-~]{1,128}");
     private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
+
+    public CallContext(String requestId, String traceparent, String tracestate) {
+        this(requestId, traceparent, tracestate, "");
+    }
+
+    public CallContext withMethod(String other) {
+        return other.equals(method) ? this : new CallContext(requestId, traceparent, tracestate, other);
+    }
+
+    /** What is called, as in {@code search.find}. */
+    public String target(DeploymentId deployment) {
+        return method.isEmpty() ? deployment.name() : deployment + "." + method;
+    }
 
     /** For a call that this thread makes: the context of the request that it works on, or else a new one. */
     public static CallContext ofCall() {

@@ -66,14 +66,17 @@ final class OpenTelemetryTracing implements Tracing {
             Context current = Context.current();
             Context parent = Span.fromContext(current).getSpanContext().isValid() ? current : extracted(context);
             return begin(
-                    tracer.spanBuilder("call " + deployment).setSpanKind(SpanKind.CLIENT), parent, deployment, context);
+                    tracer.spanBuilder("call " + context.target(deployment)).setSpanKind(SpanKind.CLIENT),
+                    parent,
+                    deployment,
+                    context);
         });
     }
 
     @Override
     public Step run(ReplicaId replica, CallContext context) {
         return guarded(Untraced.NOTHING.run(replica, context), tracer -> {
-            SpanBuilder span = tracer.spanBuilder("run " + replica.deployment())
+            SpanBuilder span = tracer.spanBuilder("run " + context.target(replica.deployment()))
                     .setSpanKind(SpanKind.SERVER)
                     .setAttribute("swell.replica", replica.toString());
             return begin(span, extracted(context), replica.deployment(), context);
@@ -129,6 +132,9 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     private static Step begin(SpanBuilder builder, Context parent, DeploymentId deployment, CallContext context) {
+        if (!context.method().isEmpty()) {
+            builder.setAttribute("swell.method", context.method());
+        }
         Span span = builder.setParent(parent)
                 .setAttribute("swell.deployment", deployment.name())
                 .setAttribute("swell.request.id", context.requestId())
@@ -137,7 +143,7 @@ final class OpenTelemetryTracing implements Tracing {
         String[] headers = {"", ""};
         W3CTraceContextPropagator.getInstance()
                 .inject(within, headers, (values, key, value) -> values[key.equals(PARENT) ? 0 : 1] = value);
-        return new Traced(span, within, new CallContext(context.requestId(), headers[0], headers[1]));
+        return new Traced(span, within, new CallContext(context.requestId(), headers[0], headers[1], context.method()));
     }
 
     private static Context extracted(CallContext context) {

@@ -69,7 +69,7 @@ class WireRoundTripTest {
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
             Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
-            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed")),
+            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed", "thrown")),
             Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
             Map.entry(
                     ReplicaCommand.Execute.class,
@@ -79,6 +79,7 @@ class WireRoundTripTest {
                             "callId",
                             "traceparent",
                             "tracestate",
+                            "method",
                             "callers",
                             "cycle",
                             "repeated",
@@ -186,7 +187,7 @@ class WireRoundTripTest {
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
                         prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming]",
-                        prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed]",
+                        prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "HandleCommand$RequestUnknown[requestId]",
@@ -201,7 +202,7 @@ class WireRoundTripTest {
                         prefix + "PusherCommand$SnapshotNeeded[term, sequence, nextInterval]",
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
-                                + " nextWaitedMicros, callId, traceparent, tracestate, callers, cycle, repeated, priority]",
+                                + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded]",

@@ -38,6 +38,7 @@ import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesPiece;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
@@ -164,7 +165,12 @@ final class WireSamples {
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
                 new HandleCommand.RequestCompleted(1, payload, true, true),
                 new HandleCommand.RequestFailed(
-                        2, "java.lang.IllegalStateException", "what\nhappened: \u00e9\u4e16", true, true),
+                        2,
+                        "java.lang.IllegalStateException",
+                        "what\nhappened: \u00e9\u4e16",
+                        true,
+                        true,
+                        Optional.of(Thrown.of(new IllegalStateException("outer", new ArithmeticException())))),
                 new HandleCommand.RequestRefused(3, REPLICA, true, true),
                 new HandleCommand.SlotOffered(REPLICA, true),
                 new HandleCommand.RequestUnknown(-1),
@@ -187,6 +193,7 @@ final class WireSamples {
                         "order-7",
                         "00-1-2-01",
                         "vendor=x",
+                        "find",
                         List.of("a"),
                         "a → a",
                         true,

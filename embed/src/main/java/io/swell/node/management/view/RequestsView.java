@@ -44,6 +44,7 @@ public record RequestsView(
      * @param tookSeconds from the call to the answer
      * @param waitedSeconds part of that time spent waiting for a replica
      * @param caller address of the caller's node
+     * @param method of a service; absent for a handler
      * @param traceId absent without tracing
      * @param kind of failure, such as {@code TIMEOUT}; absent for answered requests
      * @param error why it failed, in a sentence
@@ -55,6 +56,7 @@ public record RequestsView(
             double tookSeconds,
             double waitedSeconds,
             String caller,
+            @Nullable String method,
             @Nullable String traceId,
             @Nullable String kind,
             @Nullable String error) {
@@ -66,6 +68,7 @@ public record RequestsView(
                     request.tookMicros() / 1e6,
                     request.waitedMicros() / 1e6,
                     caller,
+                    orNull(request.method()),
                     orNull(request.traceId()),
                     orNull(request.failure()),
                     orNull(request.error()));

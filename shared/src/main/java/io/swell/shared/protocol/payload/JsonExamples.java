@@ -169,10 +169,19 @@ final class JsonExamples {
                         .flatMap(first -> typeField(type)
                                 .map(field -> withFields(
                                         NODES.objectNode().put(field, first.getName()),
-                                        mapper.constructType(first.getType()))))
+                                        specialized(type, first.getType()))))
                         .orElse(NODES.nullNode());
             }
             return withFields(NODES.objectNode(), type);
+        }
+
+        /** Raw if the type arguments exclude the subclass. */
+        private JavaType specialized(JavaType type, Class<?> subtype) {
+            try {
+                return mapper.getTypeFactory().constructSpecializedType(type, subtype);
+            } catch (IllegalArgumentException e) {
+                return mapper.constructType(subtype);
+            }
         }
 
         private JsonNode withFields(ObjectNode example, JavaType type) {

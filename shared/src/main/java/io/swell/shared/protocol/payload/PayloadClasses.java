@@ -104,7 +104,7 @@ final class PayloadClasses extends TypeIdResolverBase {
         return known.putIfAbsent(type.getName(), type) == null;
     }
 
-    boolean isOfApplication(Class<?> type) {
+    static boolean isOfApplication(Class<?> type) {
         String name = type.getName();
         return !type.isPrimitive()
                 && !name.startsWith("java.")

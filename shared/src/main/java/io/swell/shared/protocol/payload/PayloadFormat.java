@@ -30,11 +30,16 @@ import com.typesafe.config.Config;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
+import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.shared.protocol.service.ServiceCall.Returned;
+import io.swell.shared.protocol.service.ServiceCall.Threw;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +47,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -77,7 +83,12 @@ public final class PayloadFormat implements Extension {
     };
 
     /** Classes whose values were checked successfully, including elements of collections. */
-    private record Kind(Class<?> type, Class<?> element) {}
+    record Kind(Class<?> type, Class<?> element) {}
+
+    interface Decoder {
+        @Nullable
+        Object decode(Encoded encoded) throws NotSerializableException;
+    }
 
     private final ExtendedActorSystem system;
     private final Serialization serialization;
@@ -93,7 +104,8 @@ public final class PayloadFormat implements Extension {
                 .setDefaultTyping(classes.typing()
                         .init(JsonTypeInfo.Id.CUSTOM, classes)
                         .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));
-        classes.add(JsonCall.class);
+        List.of(JsonCall.class, JsonMethodCall.class, ServiceCall.class, Returned.class, Threw.class)
+                .forEach(classes::add);
     }
 
     /** A new mapper that reads and writes the fields of the application's objects. */
@@ -107,7 +119,7 @@ public final class PayloadFormat implements Extension {
                             @Override
                             public void setupModule(SetupContext context) {
                                 super.setupModule(context);
-                                context.addValueInstantiators(new PayloadInstantiators(classes));
+                                context.addValueInstantiators(new PayloadInstantiators());
                             }
                         }.addDeserializer(byte[].class, new Bytes()))
                 .setVisibility(PropertyAccessor.GETTER, Visibility.NONE) // may do anything
@@ -127,6 +139,24 @@ public final class PayloadFormat implements Extension {
         declare(mapper.constructType(type));
     }
 
+    /**
+     * Declares a type that the other side declares too.
+     *
+     * @param name of its values in failures
+     */
+    public DeclaredType declared(Type type, String name) {
+        declare(type);
+        return new DeclaredType(this, mapper, mapper.constructType(type), name);
+    }
+
+    /** The parts of a type that no other process could read, each as a sentence that begins with the name. */
+    public List<String> problemsOf(Type type, String name) {
+        JavaType resolved = mapper.constructType(type);
+        return !resolved.getRawClass().getName().startsWith("java.") && isBound(resolved.getRawClass())
+                ? List.of()
+                : new SendableTypes(mapper).problemsOf(resolved, name);
+    }
+
     /** Accepts messages with the types that this class has as parameters of the {@code generic} one. */
     public void declareParameters(Class<?> type, Class<?> generic) {
         JavaType parent = mapper.constructType(type).findSuperType(generic);
@@ -141,7 +171,7 @@ public final class PayloadFormat implements Extension {
         if (type.isArrayType()) {
             classes.add(raw);
             declare(type.getContentType());
-        } else if (classes.isOfApplication(raw) && classes.add(raw)) {
+        } else if (PayloadClasses.isOfApplication(raw) && classes.add(raw)) {
             if (raw.isSealed()) {
                 for (Class<?> permitted : raw.getPermittedSubclasses()) {
                     declare(mapper.constructType(permitted));
@@ -161,24 +191,32 @@ public final class PayloadFormat implements Extension {
      * @throws NotSerializableException if they cannot, or would be changed
      */
     public void prove(Object value) throws NotSerializableException {
-        if (!proven.contains(kindOf(value))) {
+        if (value instanceof TypedValue.Holder holder) {
+            for (TypedValue typed : holder.typedValues()) {
+                typed.prove();
+            }
+        } else if (!proven.contains(kindOf(value))) {
             encode(value);
         }
     }
 
     public Encoded encode(Object value) throws NotSerializableException {
+        if (value instanceof TypedValue.Holder holder) {
+            for (TypedValue typed : holder.typedValues()) {
+                typed.encode();
+            }
+            return write(value);
+        }
         Encoded encoded = write(value);
         Kind kind = kindOf(value);
         if (!proven.contains(kind)) {
-            if (encoded.serializerId() == IDENTIFIER && encoded.bytes().length <= LARGEST_READ_AGAIN) {
-                requireUnchanged(value, encoded);
-            }
+            requireUnchanged(value, encoded, this::decode);
             proven.add(kind);
         }
         return encoded;
     }
 
-    private static Kind kindOf(Object value) {
+    static Kind kindOf(Object value) {
         Object element = value instanceof Collection<?> some && !some.isEmpty()
                 ? some.iterator().next()
                 : null;
@@ -186,9 +224,12 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Compares a value with its copy, if its class compares by value. */
-    private void requireUnchanged(Object value, Encoded encoded) throws NotSerializableException {
-        Object arrived = decode(encoded);
-        if (arrived.equals(decode(encoded)) && !arrived.equals(value)) {
+    static void requireUnchanged(Object value, Encoded encoded, Decoder decoder) throws NotSerializableException {
+        if (encoded.serializerId() != IDENTIFIER || encoded.bytes().length > LARGEST_READ_AGAIN) {
+            return;
+        }
+        Object arrived = decoder.decode(encoded);
+        if (arrived != null && arrived.equals(decoder.decode(encoded)) && !arrived.equals(value)) {
             throw new NotSerializableException("cannot write " + name(value)
                     + ": it would arrive changed; bind it to a serializer of Akka that writes all of it");
         }
@@ -230,6 +271,11 @@ public final class PayloadFormat implements Extension {
                 : bound.computeIfAbsent(value.getClass(), this::boundTo);
     }
 
+    /** Whether a serializer of Akka is bound to this class. */
+    boolean isBound(Class<?> type) {
+        return bound.computeIfAbsent(type, this::boundTo).isPresent();
+    }
+
     private Optional<Serializer> boundTo(Class<?> type) {
         boolean isBound = CollectionConverters.asJava(serialization.bindings()).stream()
                 .anyMatch(binding ->
@@ -259,7 +305,7 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Refs to actors and streams are encoded and decoded with their actor system. */
-    <T> T attempt(String what, Callable<T> action) throws NotSerializableException {
+    <T extends @Nullable Object> T attempt(String what, Callable<T> action) throws NotSerializableException {
         try {
             return Serialization$.MODULE$.withTransportInformation(system, () -> {
                 try {

@@ -21,20 +21,16 @@ import java.util.stream.Stream;
  * Java classes and data classes of Kotlin. As in Java's own serialization, no constructor of the class runs; its fields
  * are set afterwards. A Kotlin {@code object} stays the only one of its class.
  */
-final class PayloadInstantiators extends ValueInstantiators.Base {
+public final class PayloadInstantiators extends ValueInstantiators.Base {
 
-    private final PayloadClasses classes;
-
-    PayloadInstantiators(PayloadClasses classes) {
-        this.classes = classes;
-    }
+    PayloadInstantiators() {}
 
     @Override
     public ValueInstantiator findValueInstantiator(
             DeserializationConfig config, BeanDescription description, ValueInstantiator usual) {
         Class<?> type = description.getBeanClass();
         if (!(usual instanceof StdValueInstantiator standard)
-                || !classes.isOfApplication(type)
+                || !PayloadClasses.isOfApplication(type)
                 || type.isRecord()
                 || type.isEnum()
                 || Modifier.isAbstract(type.getModifiers())) {
@@ -50,7 +46,8 @@ final class PayloadInstantiators extends ValueInstantiators.Base {
                 || usual.canCreateUsingArrayDelegate();
         return isCreated || !isMadeOfItsFields(type)
                 ? usual
-                : new WithoutConstructor(standard, constructorOf(type)::newInstance);
+                : new WithoutConstructor(
+                        standard, constructorOf(type, Object.class.getConstructors()[0])::newInstance);
     }
 
     /** Where Kotlin keeps the instance of an {@code object}. */
@@ -81,15 +78,16 @@ final class PayloadInstantiators extends ValueInstantiators.Base {
                 .noneMatch(field -> field.isSynthetic() || Modifier.isTransient(field.getModifiers()));
     }
 
-    /** The constructor that Java's own deserialization uses. Called by name, since the compiler warns of its package. */
-    private static Constructor<?> constructorOf(Class<?> type) {
+    /**
+     * Creates objects of a class by running only a constructor of a superclass, as Java's own deserialization does. Called by name,
+     * since the compiler warns of its package.
+     */
+    public static Constructor<?> constructorOf(Class<?> type, Constructor<?> ofSuperclass) {
         try {
             Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
             Method create = factories.getMethod("newConstructorForSerialization", Class.class, Constructor.class);
-            return (Constructor<?>) create.invoke(
-                    factories.getMethod("getReflectionFactory").invoke(null),
-                    type,
-                    Object.class.getDeclaredConstructor());
+            return (Constructor<?>)
+                    create.invoke(factories.getMethod("getReflectionFactory").invoke(null), type, ofSuperclass);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this Java cannot create objects without their constructor", e);
         }

@@ -6,7 +6,9 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -27,13 +29,21 @@ import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.swell.shared.input.BadInput;
+import java.io.IOException;
 import java.io.NotSerializableException;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class PayloadJson implements Extension {
 
     private static final String TYPE_FIELD = "@type";
+    private static final String REQUEST = "request";
 
     private static final AbstractExtensionId<PayloadJson> ID = new AbstractExtensionId<>() {
         @Override
@@ -54,10 +65,13 @@ public final class PayloadJson implements Extension {
     private final PayloadFormat format;
     private final ObjectMapper mapper;
     private final JsonExamples examples;
+    private final Map<JavaType, ObjectWriter> writers = new ConcurrentHashMap<>();
 
     private PayloadJson(PayloadFormat format) {
         this.format = format;
         this.mapper = format.mapperOfFields(new JsonFactory())
+                .registerModule(ExactNumbers.module())
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
@@ -77,28 +91,75 @@ public final class PayloadJson implements Extension {
      * @throws BadInput with the field that does not fit the type, and what would fit
      */
     public Object read(String json, Type type) {
+        return read(json, type, REQUEST);
+    }
+
+    /** The same with the value's name in problems. */
+    public Object read(String json, Type type, String key) {
         JavaType expected = mapper.constructType(type);
         try {
+            if (expected.isPrimitive() && json.strip().equals("null")) {
+                throw BadInput.of(key, examples.rule(expected), "null");
+            }
             return Optional.<Object>ofNullable(mapper.readValue(json, expected))
-                    .orElseThrow(() -> BadInput.of("request", examples.rule(expected), "null"));
+                    .orElseThrow(() -> BadInput.of(key, examples.rule(expected), "null"));
         } catch (JsonMappingException e) {
-            throw new BadInput(List.of(problem(e, json, expected)));
+            throw new BadInput(List.of(problem(e, json, expected, key)));
         } catch (JsonProcessingException e) {
-            throw BadInput.of("request", examples.rule(expected), json);
+            throw BadInput.of(key, examples.rule(expected), json);
         }
     }
 
-    /** Writes a response. It needs the declared type, since a collection does not have the type of its elements. */
+    /**
+     * Splits a request into the text of its members, so that each can be read by its own type with all its digits.
+     *
+     * @param json an object with some of these names, an array in their order, or null for none
+     * @throws BadInput if it is none of these
+     */
+    public Map<String, String> members(String json, List<String> names) {
+        String rule = names.isEmpty()
+                ? "must be empty, since the method has no parameters"
+                : "must be an object with the fields " + String.join(", ", names) + ", or an array of their values";
+        Map<String, String> members = new HashMap<>();
+        try (JsonParser parser = mapper.createParser(json.toCharArray())) {
+            JsonToken first = parser.nextToken();
+            if (first != JsonToken.VALUE_NULL && (first == null || !first.isStructStart())) {
+                throw BadInput.of(REQUEST, rule, json);
+            }
+            while (first.isStructStart() && !parser.nextValue().isStructEnd()) {
+                int position = first == JsonToken.START_OBJECT ? names.indexOf(parser.currentName()) : members.size();
+                if (position < 0 || position >= names.size() || members.containsKey(names.get(position))) {
+                    throw BadInput.of(REQUEST, rule, json);
+                }
+                int begin = (int) parser.currentTokenLocation().getCharOffset();
+                boolean isText = parser.currentToken() == JsonToken.VALUE_STRING;
+                boolean isLiteral = parser.currentToken().isScalarValue() && !isText;
+                parser.skipChildren().finishToken();
+                members.put(
+                        names.get(position),
+                        isLiteral
+                                ? parser.getText()
+                                : json.substring(
+                                        begin, (int) parser.currentLocation().getCharOffset()));
+            }
+            if (parser.nextToken() != null) {
+                throw BadInput.of(REQUEST, rule, json);
+            }
+            return members;
+        } catch (IOException e) {
+            throw BadInput.of(REQUEST, rule, json);
+        }
+    }
+
+    /** Writes a response. It needs the declared type, since a generic value does not have its type arguments. */
     public String write(Object response, Type type) throws NotSerializableException {
         JavaType declared = mapper.constructType(type);
-        ObjectWriter writer = declared.hasGenericTypes()
-                ? mapper.writerFor(
-                        declared.hasContentType()
-                                ? declared
-                                : mapper.getTypeFactory().constructSpecializedType(declared, response.getClass()))
-                : mapper.writer();
         return format.attempt(
-                "write " + response.getClass().getName() + " as JSON", () -> writer.writeValueAsString(response));
+                "write " + response.getClass().getName() + " as JSON",
+                () -> declared.hasGenericTypes()
+                        ? writers.computeIfAbsent(declared, it -> DeclaredType.writerOfReference(mapper, it))
+                                .writeValueAsString(new AtomicReference<>(response))
+                        : mapper.writeValueAsString(response));
     }
 
     /** A value of this type, with all its fields. */
@@ -106,8 +167,8 @@ public final class PayloadJson implements Extension {
         return examples.of(mapper.constructType(type));
     }
 
-    private String problem(JsonMappingException failure, String json, JavaType expected) {
-        StringBuilder path = new StringBuilder("request");
+    private String problem(JsonMappingException failure, String json, JavaType expected, String root) {
+        StringBuilder path = new StringBuilder(root);
         JsonNode value = tree(json);
         for (JsonMappingException.Reference step : failure.getPath()) {
             String field = step.getFieldName();
@@ -172,9 +233,45 @@ public final class PayloadJson implements Extension {
 
         @Override
         public @Nullable String findTypeName(AnnotatedClass annotated) {
-            return isInSealedHierarchy(annotated.getRawType())
-                    ? annotated.getRawType().getSimpleName()
-                    : null;
+            Class<?> type = annotated.getRawType();
+            if (!isInSealedHierarchy(type)) {
+                return null;
+            }
+            List<Class<?>> others = sealedParents(type)
+                    .flatMap(SealedTypes::withPermitted)
+                    .filter(it -> it != type && !Modifier.isAbstract(it.getModifiers()))
+                    .toList();
+            return IntStream.rangeClosed(1, nameParts(type).size())
+                    .filter(parts ->
+                            others.stream().noneMatch(it -> name(it, parts).equals(name(type, parts))))
+                    .mapToObj(parts -> name(type, parts))
+                    .findFirst()
+                    .orElse(type.getName());
+        }
+
+        /** The last parts of its name: classes that share a simple name need two or more, as in {@code OfDraft.Delete}. */
+        private static String name(Class<?> type, int parts) {
+            List<String> all = nameParts(type);
+            return String.join(".", all.subList(Math.max(0, all.size() - parts), all.size()));
+        }
+
+        private static List<String> nameParts(Class<?> type) {
+            return List.of(Objects.requireNonNullElse(type.getCanonicalName(), type.getSimpleName())
+                    .split("\\.", -1));
+        }
+
+        private static Stream<Class<?>> sealedParents(Class<?> type) {
+            return Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
+                    .filter(SealedTypes::isInSealedHierarchy)
+                    .flatMap(parent -> Stream.concat(Stream.of(parent), sealedParents(parent)));
+        }
+
+        private static Stream<Class<?>> withPermitted(Class<?> type) {
+            return Stream.concat(
+                    Stream.of(type),
+                    Stream.ofNullable(type.getPermittedSubclasses())
+                            .flatMap(Arrays::stream)
+                            .flatMap(SealedTypes::withPermitted));
         }
 
         /** Not for types of the JDK, where even {@code String} has a sealed interface. */

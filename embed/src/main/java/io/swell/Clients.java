@@ -1,0 +1,35 @@
+package io.swell;
+
+import io.swell.handle.CallOptions;
+import io.swell.node.services.ServiceClient;
+
+/** What a client from {@link Swell#client} can do besides the methods of its interface. */
+public final class Clients {
+
+    private Clients() {}
+
+    /**
+     * A client whose calls have these options in place of the given client's. It shares that client's handle, so it is cheap enough
+     * for one call, and need not be closed.
+     *
+     * <pre>{@code
+     * Clients.withOptions(search, CallOptions.priority(Priority.HIGH)).find(tenant, query);
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if it is not a client
+     */
+    @SuppressWarnings("unchecked") // both proxies have the same interface
+    public static <S> S withOptions(S client, CallOptions options) {
+        return (S) ServiceClient.behind(client).with(options).newProxy();
+    }
+
+    /**
+     * Closes a client's handle: calls under way are answered, and later ones fail. If the interface extends {@link AutoCloseable},
+     * its {@code close} does the same.
+     *
+     * @throws IllegalArgumentException if it is not a client
+     */
+    public static void close(Object client) {
+        ServiceClient.behind(client).close();
+    }
+}

@@ -1,0 +1,82 @@
+package io.swell.replica.service;
+
+import io.swell.service.ServiceMethod;
+import io.swell.shared.protocol.payload.DeclaredType;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.service.ServiceCall;
+import java.io.NotSerializableException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
+public final class MethodFormat {
+
+    private final ServiceMethod method;
+    private final List<DeclaredType> parameters;
+    private final DeclaredType result;
+    private final DeclaredExceptions exceptions;
+
+    MethodFormat(ServiceMethod method, PayloadFormat format) {
+        this.method = method;
+        this.parameters = method.parameters().stream()
+                .map(it -> format.declared(it.type(), nameOf(method, it)))
+                .toList();
+        this.result = format.declared(method.resultType(), nameOfResult(method));
+        this.exceptions = new DeclaredExceptions(method.exceptions(), format);
+        method.method().trySetAccessible(); // the interface need not be public
+    }
+
+    static List<String> problemsOf(ServiceMethod method, PayloadFormat format) {
+        List<String> problems = new ArrayList<>();
+        method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
+        problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
+        method.exceptions().forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
+        if (method.kind() == ServiceMethod.Kind.STREAM) {
+            problems.add(method + " returns a stream, which cannot be sent; return a SourceRef");
+        }
+        return problems;
+    }
+
+    private static String nameOf(ServiceMethod method, ServiceMethod.Parameter parameter) {
+        return method + ": " + parameter.name();
+    }
+
+    private static String nameOfResult(ServiceMethod method) {
+        return method + ": result";
+    }
+
+    public ServiceMethod method() {
+        return method;
+    }
+
+    public DeclaredExceptions exceptions() {
+        return exceptions;
+    }
+
+    public ServiceCall call(@Nullable Object[] arguments) {
+        List<TypedValue> values = new ArrayList<>(arguments.length);
+        for (int i = 0; i < arguments.length; i++) {
+            values.add(parameters.get(i).of(arguments[i]));
+        }
+        return new ServiceCall(method.name(), values);
+    }
+
+    @Nullable
+    Object[] arguments(ServiceCall call) throws NotSerializableException {
+        @Nullable Object[] arguments = new Object[parameters.size()];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = call.arguments().get(i).as(parameters.get(i));
+        }
+        return arguments;
+    }
+
+    ServiceCall.Returned returned(@Nullable Object value) {
+        return new ServiceCall.Returned(result.of(value));
+    }
+
+    public @Nullable Object result(ServiceCall.Returned returned) throws NotSerializableException {
+        return method.resultType() == Void.class ? null : returned.result().as(result);
+    }
+}

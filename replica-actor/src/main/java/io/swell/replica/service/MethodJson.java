@@ -1,0 +1,95 @@
+package io.swell.replica.service;
+
+import akka.actor.typed.ActorSystem;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.service.ServiceMethod;
+import io.swell.service.ServiceMethod.Parameter;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Failures;
+import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.GenericTypes;
+import io.swell.shared.protocol.payload.PayloadJson;
+import java.io.NotSerializableException;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The arguments and the answer of a method as JSON. One argument is the request itself. Several are an object with the names of
+ * the parameters, or an array.
+ */
+final class MethodJson implements ServiceHandler.Responses {
+
+    private final ServiceMethod method;
+    private final List<Parameter> parameters;
+    private final PayloadJson json;
+
+    MethodJson(ServiceMethod method, ActorSystem<?> system) {
+        this.method = method;
+        this.parameters = method.parameters();
+        this.json = PayloadJson.get(system);
+    }
+
+    /** @throws BadInput with all arguments that do not fit */
+    @Nullable
+    Object[] arguments(String request) {
+        if (parameters.size() == 1) {
+            return new Object[] {argument(parameters.get(0), request, "request")};
+        }
+        List<String> names = parameters.stream().map(Parameter::name).toList();
+        Map<String, String> given = json.members(request, names);
+        List<String> problems = new ArrayList<>();
+        @Nullable Object[] arguments = new Object[parameters.size()];
+        for (int i = 0; i < arguments.length; i++) {
+            try {
+                arguments[i] = argument(
+                        parameters.get(i), given.getOrDefault(names.get(i), "null"), "request." + names.get(i));
+            } catch (BadInput e) {
+                problems.addAll(e.problems());
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new BadInput(problems);
+        }
+        return arguments;
+    }
+
+    private @Nullable Object argument(Parameter parameter, String text, String key) {
+        if (parameter.isOptional() && text.strip().equals("null")) {
+            return GenericTypes.rawClass(parameter.type()) == Optional.class ? Optional.empty() : null;
+        }
+        return json.read(text, parameter.type(), key);
+    }
+
+    JsonCall.Reply examples() {
+        ObjectNode byName = JsonNodeFactory.instance.objectNode();
+        parameters.forEach(it -> byName.set(it.name(), json.example(it.type())));
+        JsonNode request = parameters.size() == 1 ? byName.iterator().next() : byName;
+        ObjectNode examples = JsonNodeFactory.instance.objectNode();
+        examples.set("request", request);
+        examples.set("response", json.example(method.resultType()));
+        return new JsonCall.Reply(examples.toString(), "");
+    }
+
+    @Override
+    public Object returned(@Nullable Object value) throws NotSerializableException {
+        return new JsonCall.Reply(value == null ? "null" : json.write(value, method.resultType()), "");
+    }
+
+    @Override
+    public Object threw(Throwable failure, Class<?> type) throws NotSerializableException {
+        StringJoiner fields = new StringJoiner(",", "{", "}");
+        for (Field field : DeclaredExceptions.fieldsOf(type).toList()) {
+            Object value = DeclaredExceptions.read(field, failure);
+            fields.add('"' + field.getName() + "\":"
+                    + (value == null ? "null" : json.write(value, field.getGenericType())));
+        }
+        return JsonCall.Reply.threw(type.getSimpleName(), Failures.message(failure), fields.toString());
+    }
+}

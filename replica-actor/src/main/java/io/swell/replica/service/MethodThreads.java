@@ -1,0 +1,64 @@
+package io.swell.replica.service;
+
+import com.typesafe.config.Config;
+import io.swell.replica.ReplicaContext;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+
+/** Runs the methods of one replica that may block. The replica's slots limit how many there are. */
+final class MethodThreads {
+
+    private static final String DISPATCHER = "swell.replica-host.user-code-dispatcher";
+
+    /** Before, a virtual thread that blocks in {@code synchronized} keeps its carrier, and there is only one per core (JEP 491). */
+    private static final int FIRST_JAVA_WITHOUT_PINNING = 24;
+
+    private final Executor executor;
+    private final Set<Thread> running = new HashSet<>();
+
+    MethodThreads(ReplicaContext replica) {
+        Config config = replica.system().settings().config();
+        boolean isVirtual = Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
+                && config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
+                && config.getBoolean(DISPATCHER + ".virtual-threads-for-services");
+        this.executor = isVirtual ? virtual(replica.replica().toString()) : replica.executor();
+    }
+
+    /** By reflection, since Swell is compiled for Java 17. */
+    private static Executor virtual(String name) {
+        try {
+            Class<?> type = Class.forName("java.lang.Thread$Builder");
+            Object builder = type.getMethod("name", String.class)
+                    .invoke(Thread.class.getMethod("ofVirtual").invoke(null), name);
+            ThreadFactory threads = (ThreadFactory) type.getMethod("factory").invoke(builder);
+            return task -> threads.newThread(task).start();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("virtual threads cannot be used", e);
+        }
+    }
+
+    void execute(Runnable method) {
+        executor.execute(() -> {
+            synchronized (running) {
+                running.add(Thread.currentThread());
+            }
+            try {
+                method.run();
+            } finally {
+                synchronized (running) {
+                    running.remove(Thread.currentThread());
+                }
+                Thread.interrupted(); // must not affect the thread's next task
+            }
+        });
+    }
+
+    /** For methods that outlast their replica. A cancelled call is not interrupted: that would close the file channels that it shares. */
+    void interruptAll() {
+        synchronized (running) {
+            running.forEach(Thread::interrupt);
+        }
+    }
+}

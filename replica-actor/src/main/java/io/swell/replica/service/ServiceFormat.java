@@ -1,0 +1,54 @@
+package io.swell.replica.service;
+
+import akka.actor.typed.ActorSystem;
+import io.swell.service.ServiceDescription;
+import io.swell.service.ServiceMethod;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** How the values of a service's methods are sent in one actor system. Clients and replicas each have one. Thread-safe. */
+public final class ServiceFormat {
+
+    private final Map<String, MethodFormat> methods = new LinkedHashMap<>();
+
+    /**
+     * Lets the process accept all classes that the interface names.
+     *
+     * @throws IllegalArgumentException naming everything that cannot be sent
+     */
+    public ServiceFormat(ServiceDescription<?> description, ActorSystem<?> system) {
+        requireSendable(description, system);
+        for (ServiceMethod method : description.methods()) {
+            methods.put(method.name(), new MethodFormat(method, PayloadFormat.get(system)));
+        }
+    }
+
+    /** Throws an {@link IllegalArgumentException} that names everything that cannot be sent. */
+    public static void requireSendable(ServiceDescription<?> description, ActorSystem<?> system) {
+        PayloadFormat format = PayloadFormat.get(system);
+        List<String> problems = new ArrayList<>();
+        description.methods().forEach(method -> problems.addAll(MethodFormat.problemsOf(method, format)));
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(
+                    description.type().getName() + " cannot be a service:\n  " + String.join("\n  ", problems));
+        }
+    }
+
+    public @Nullable MethodFormat method(String name) {
+        return methods.get(name);
+    }
+
+    Collection<MethodFormat> methods() {
+        return methods.values();
+    }
+
+    /** As in {@code find, stats}. */
+    String names() {
+        return String.join(", ", methods.keySet());
+    }
+}

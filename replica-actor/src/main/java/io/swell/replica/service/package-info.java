@@ -1,0 +1,5 @@
+/** Internal. The handler that calls the methods of a service, and the format of their values. */
+@NullMarked
+package io.swell.replica.service;
+
+import org.jspecify.annotations.NullMarked;

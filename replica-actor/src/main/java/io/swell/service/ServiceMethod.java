@@ -1,0 +1,120 @@
+package io.swell.service;
+
+import akka.stream.javadsl.Source;
+import io.swell.shared.protocol.payload.GenericTypes;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+
+/** A method that callers can call. In its types, variables are replaced by what the service's interface binds them to. */
+public final class ServiceMethod {
+
+    /** How a method answers. */
+    public enum Kind {
+        /** With a plain value or {@code void}. The caller's thread waits. */
+        BLOCKING,
+        /** With a {@code CompletionStage} or {@code CompletableFuture}. */
+        ASYNC,
+        /** With a {@code Flow.Publisher} or a {@code Source}. */
+        STREAM
+    }
+
+    /**
+     * A parameter.
+     *
+     * @param name {@code arg0}, {@code arg1} and so on, unless the interface was compiled with {@code javac -parameters}
+     * @param isOptional whether JSON may leave it out: it is an {@code Optional}, or annotated {@code Nullable}
+     */
+    public record Parameter(String name, Type type, boolean isOptional) {}
+
+    /** They would make every defect an expected answer. */
+    private static final Set<Class<?>> TOO_GENERAL =
+            Set.of(Throwable.class, Exception.class, RuntimeException.class, Error.class);
+
+    private final Method method;
+    private final Kind kind;
+    private final List<Parameter> parameters;
+    private final Type resultType;
+    private final boolean isIdempotent;
+
+    ServiceMethod(Class<?> service, Method method) {
+        GenericTypes types = GenericTypes.of(service);
+        Type returned = types.resolve(method.getGenericReturnType());
+        this.method = method;
+        this.kind = kindOf(GenericTypes.rawClass(returned));
+        this.parameters = Arrays.stream(method.getParameters())
+                .map(it -> new Parameter(it.getName(), types.resolve(it.getParameterizedType()), isOptional(it)))
+                .toList();
+        this.resultType = kind == Kind.BLOCKING ? returned : contentOf(returned);
+        this.isIdempotent = Stream.of(method, method.getDeclaringClass(), service)
+                .anyMatch(it -> it.isAnnotationPresent(Idempotent.class));
+    }
+
+    private static Kind kindOf(Class<?> returned) {
+        if (returned == CompletionStage.class || returned == CompletableFuture.class) {
+            return Kind.ASYNC;
+        }
+        return returned == Flow.Publisher.class || returned == Source.class ? Kind.STREAM : Kind.BLOCKING;
+    }
+
+    private static Type contentOf(Type returned) {
+        return returned instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+    }
+
+    private static boolean isOptional(java.lang.reflect.Parameter parameter) {
+        return parameter.getType() == Optional.class
+                || Stream.of(
+                                parameter.getAnnotations(),
+                                parameter.getAnnotatedType().getAnnotations())
+                        .flatMap(Arrays::stream)
+                        .anyMatch(it -> it.annotationType().getSimpleName().equals("Nullable"));
+    }
+
+    /** Unique in its service. */
+    public String name() {
+        return method.getName();
+    }
+
+    /** The method of the interface, for its annotations. */
+    public Method method() {
+        return method;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public List<Parameter> parameters() {
+        return parameters;
+    }
+
+    /** The type of the value, of what a stage completes with, or of a stream's elements. {@code Void} for none. */
+    public Type resultType() {
+        return resultType == void.class ? Void.class : resultType;
+    }
+
+    /** The exceptions that reach callers as themselves: all after {@code throws}, except general ones such as {@code Exception}. */
+    public List<Class<?>> exceptions() {
+        return Arrays.stream(method.getExceptionTypes())
+                .filter(type -> !TOO_GENERAL.contains(type))
+                .toList();
+    }
+
+    /** Whether it is {@link Idempotent}. */
+    public boolean isIdempotent() {
+        return isIdempotent;
+    }
+
+    @Override
+    public String toString() {
+        return method.getDeclaringClass().getSimpleName() + "." + name();
+    }
+}

@@ -1,0 +1,82 @@
+package io.swell.shared.protocol.service;
+
+import io.swell.shared.input.Failures;
+import io.swell.shared.input.ShortText;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An exception as data, so that a process without its class can show it. Limited in size, to fit into any message.
+ *
+ * @param classes the names of its class and of all superclasses
+ */
+public record Thrown(List<String> classes, Optional<String> message, List<Frame> frames, Optional<Thrown> cause) {
+
+    /** A line of a stack trace. */
+    public record Frame(String type, String method, Optional<String> file, int line) {}
+
+    /** Stands in for the exception, and prints like it. */
+    public static final class StandIn extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient Thrown thrown;
+        private final String type;
+
+        private StandIn(Thrown thrown) {
+            super(thrown.message.orElse(null), thrown.cause.map(StandIn::new).orElse(null));
+            this.thrown = thrown;
+            this.type = thrown.classes.get(0);
+            setStackTrace(thrown.frames.stream()
+                    .map(frame -> new StackTraceElement(frame.type, frame.method, frame.file.orElse(null), frame.line))
+                    .toArray(StackTraceElement[]::new));
+        }
+
+        public Thrown thrown() {
+            return thrown;
+        }
+
+        @Override
+        @SuppressWarnings("OverrideThrowableToString") // the class in the text must be the original one
+        public String toString() {
+            return getMessage() == null ? type : type + ": " + getMessage();
+        }
+    }
+
+    private static final int MOST_FRAMES = 48;
+    private static final int MOST_CAUSES = 4;
+
+    /** Does not throw, even if the exception's own methods do. */
+    public static Thrown of(Throwable failure) {
+        return of(failure, MOST_CAUSES);
+    }
+
+    private static Thrown of(Throwable failure, int causes) {
+        List<String> classes = Stream.<Class<?>>iterate(
+                        failure.getClass(), it -> it != Object.class, Class::getSuperclass)
+                .map(Class::getName)
+                .toList();
+        try {
+            return new Thrown(
+                    classes,
+                    Optional.ofNullable(failure.getMessage()).map(it -> ShortText.of(it, Failures.LONGEST_MESSAGE)),
+                    Arrays.stream(failure.getStackTrace())
+                            .limit(MOST_FRAMES)
+                            .map(at -> new Frame(
+                                    at.getClassName(),
+                                    at.getMethodName(),
+                                    Optional.ofNullable(at.getFileName()),
+                                    at.getLineNumber()))
+                            .toList(),
+                    Optional.ofNullable(causes == 0 ? null : failure.getCause()).map(it -> of(it, causes - 1)));
+        } catch (Throwable unreadable) {
+            return new Thrown(classes, Optional.of(Failures.message(failure)), List.of(), Optional.empty());
+        }
+    }
+
+    public StandIn standIn() {
+        return new StandIn(this);
+    }
+}

@@ -1,0 +1,5 @@
+/** Internal. What the calls of services and their answers contain. */
+@NullMarked
+package io.swell.shared.protocol.service;
+
+import org.jspecify.annotations.NullMarked;
