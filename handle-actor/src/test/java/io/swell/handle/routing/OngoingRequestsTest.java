@@ -192,6 +192,18 @@ class OngoingRequestsTest {
         assertThat(canary.ended()).isZero();
     }
 
+    @Test
+    void aRequestWaitsWhileItsConnectionHasNoRoom() {
+        Rejected noRoom = new Rejected(Loads.ECHO, 0, "no room");
+        handle.dispatcher.call(new Call(noRoom, CallContext.NONE, CallChain.NONE, false, answers::add, 0, TIMEOUT), 0);
+        assertThat(load()).isEqualTo(counts(1, 0, 1, 0, 0, 0, 0));
+        assertThat(handle.sent).hasSize(1);
+
+        handle.dispatcher.dispatch(handle.dispatcher.nextDue().orElseThrow());
+        assertThat(handle.sent).hasSize(2);
+        assertThat(answers).isEmpty();
+    }
+
     private void call(long... times) {
         for (long now : times) {
             handle.dispatcher.call(
