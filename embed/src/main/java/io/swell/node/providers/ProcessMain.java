@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 
 /** Main of a process that {@link ProcessesProvider} starts. Its argument is a file for the cause, should the start fail. */
 public final class ProcessMain {
@@ -46,7 +45,9 @@ public final class ProcessMain {
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             try {
                 Files.writeString(Path.of(arguments[0]), Failures.rootCause(e), StandardOpenOption.CREATE_NEW);
-                LoggerFactory.getLogger(ProcessMain.class).error("A node of a pool cannot start", e);
+                // As the JVM would for the program's own main, whose logging may not be set up yet.
+                Thread main = Thread.currentThread();
+                main.getUncaughtExceptionHandler().uncaughtException(main, e);
             } finally {
                 System.exit(1);
             }
