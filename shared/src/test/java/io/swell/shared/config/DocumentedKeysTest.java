@@ -27,7 +27,7 @@ final class DocumentedKeysTest {
 
     /** Attributes of traces and a package, which look like keys. */
     private static final Set<String> NO_KEYS =
-            Set.of("swell.deployment", "swell.replica", "swell.request.id", "management.view");
+            Set.of("swell.deployment", "swell.job", "swell.replica", "swell.request.id", "management.view");
 
     @Test
     void everyKeyIsPrecededByProse() throws IOException {
