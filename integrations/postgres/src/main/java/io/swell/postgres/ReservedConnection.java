@@ -41,7 +41,7 @@ final class ReservedConnection {
     private static final String READ_ONLY = "25006";
 
     /** The longest that a renewal waits for the listener. */
-    private static final int LISTEN_MILLIS = 200;
+    private static final int LISTEN_MILLIS = 100;
 
     /** An unused connection is tested so often, which also keeps firewalls and pools from closing it. */
     private static final long TEST_NANOS = TimeUnit.SECONDS.toNanos(5);
