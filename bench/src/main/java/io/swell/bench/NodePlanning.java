@@ -20,6 +20,8 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
 import io.swell.shared.protocol.hosts.HostNode;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Measures one plan of the node pools, with the snapshot of the fleet that it needs. */
+/** Measures the CPU time of one plan of the node pools, with the snapshot of the fleet that it needs. */
 final class NodePlanning implements Bench {
 
     private static final int NODES = 200;
@@ -56,7 +58,7 @@ final class NodePlanning implements Bench {
     @Override
     public BenchReport run(BenchMain.Call call) {
         BenchReport report = new BenchReport("node-planning");
-        TextTable table = new TextTable("case", ">nodes wanted", ">ms for a plan");
+        TextTable table = new TextTable("case", ">nodes wanted", ">CPU ms for a plan");
         Samples medians = new Samples();
         for (Case each : CASES) {
             NodeScaler scaler = scaler(each);
@@ -79,14 +81,15 @@ final class NodePlanning implements Bench {
                 IntStream.range(0, NODES)
                         .mapToObj(i -> new NodeListing.Node("node-" + i, NodeListing.State.RUNNING))
                         .toList());
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         Samples millis = new Samples();
         for (int i = 1; i <= plans; i++) {
-            long began = System.nanoTime();
+            long began = threads.getCurrentThreadCpuTime();
             if (scaler.plan(i * SECOND_MICROS).stream().anyMatch(NodeCommand.Call.class::isInstance)) {
                 scaler.answered(new ProviderAnswer("general", listing), i * SECOND_MICROS);
             }
             if (i > plans / 2) {
-                millis.add((System.nanoTime() - began) / 1e6);
+                millis.add((threads.getCurrentThreadCpuTime() - began) / 1e6);
             }
         }
         return millis;

@@ -69,7 +69,7 @@ public record ControllerState(
                 nodes,
                 new RoutingBook(term, settings.metricsPusher().interval().toNanos() / 1_000),
                 new HostBook(resolver),
-                new StatusBoard(term, autoscaler, fleet, nodes.planner(), specs, wallOffsetMicros),
+                new StatusBoard(term, autoscaler, fleet, nodes, specs, wallOffsetMicros),
                 new ReportPace(settings.metricsPusher().interval(), nowMicros));
     }
 

@@ -1,4 +1,4 @@
-/** Internal. The interface through which Swell starts and ends the nodes of a pool; see docs/nodes.md. */
+/** The interface through which Swell starts and ends the nodes of a pool; see docs/nodes.md. */
 @NullMarked
 package io.swell.provider;
 

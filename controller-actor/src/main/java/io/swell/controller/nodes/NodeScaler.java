@@ -7,6 +7,7 @@ import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -76,8 +78,9 @@ public final class NodeScaler {
 
     /** A process can read the backlog of a worker or scale target. */
     public void offered(DeploymentId deployment, String address, long nowMicros) {
-        if (planner.hasPools()) {
-            offers.computeIfAbsent(deployment, first -> new HashMap<>()).put(address, nowMicros);
+        Map<String, Long> readers = offers.computeIfAbsent(deployment, first -> new HashMap<>());
+        if (readers.put(address, nowMicros) == null) {
+            readers.values().removeIf(offered -> nowMicros - offered > OFFER_MICROS);
         }
     }
 
@@ -114,7 +117,7 @@ public final class NodeScaler {
         FleetSnapshot snapshot = fleet.snapshot(this::toBuyFor);
         List<NodeCommand> commands = planner.plan(
                 snapshot,
-                isNew ? List.of() : unread(snapshot, nowMicros),
+                isNew ? List.of() : unread(snapshot, planner::isPool, nowMicros),
                 !isNew && nowMicros - beganMicros >= longestLookBackMicros,
                 nowMicros);
         for (NodeCommand command : commands) {
@@ -181,11 +184,27 @@ public final class NodeScaler {
         return Math.min(need.replicas(), Math.max(Math.max(need.least(), running), most));
     }
 
-    /** Workers and scale targets whose backlog nobody would read if the pools had no node. */
-    private List<DeploymentId> unread(FleetSnapshot snapshot, long nowMicros) {
+    /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */
+    public NodeDemand nodeDemand(long nowMicros) {
+        NodeDemand demand = fleet.nodeDemand();
+        if (demand.wanted() > 0) {
+            return demand;
+        }
+        Reporters reporters = autoscaler.load().reporters();
+        boolean isBlind = reporters.fresh() < reporters.known()
+                || !unread(fleet.snapshot(id -> 0), pool -> true, nowMicros).isEmpty();
+        return new NodeDemand(demand.present(), isBlind ? 1 : 0);
+    }
+
+    /**
+     * Workers and scale targets whose backlog nobody would read if all nodes were gone that can go.
+     *
+     * @param isScaled whether the nodes that name this pool can
+     */
+    private List<DeploymentId> unread(FleetSnapshot snapshot, Predicate<String> isScaled, long nowMicros) {
         Set<String> removable = snapshot.hosts().stream()
-                .filter(host ->
-                        host.kind() == Kind.PLAIN && planner.isPool(host.node().pool()))
+                .filter(host -> host.kind() != Kind.MAY_RUN_CONTROLLER
+                        && isScaled.test(host.node().pool()))
                 .map(host -> host.process().address())
                 .collect(Collectors.toSet());
         offers.keySet().retainAll(specs.ids());
@@ -193,15 +212,21 @@ public final class NodeScaler {
         for (DeploymentConfig config : specs.all()) {
             Map<String, Long> readers = offers.get(config.id());
             if (readers != null) {
-                // A node of a pool must not pass for another process once it has left.
+                // A removable node must not pass for another process once it has left.
                 readers.entrySet()
                         .removeIf(offer ->
                                 removable.contains(offer.getKey()) || nowMicros - offer.getValue() > OFFER_MICROS);
             }
-            if (readers == null ? config.autoscaling().policy().equals(BacklogConfig.POLICY) : readers.isEmpty()) {
+            if (readers == null ? looksLikeWorker(config) : readers.isEmpty()) {
                 unread.add(config.id());
             }
         }
         return unread;
+    }
+
+    /** Workers are registered in code, so until a process has offered to read, only the policy gives them away. */
+    private boolean looksLikeWorker(DeploymentConfig config) {
+        return config.autoscaling().policy().equals(BacklogConfig.POLICY)
+                && autoscaler.load().load(config.id()).handles() == 0;
     }
 }

@@ -34,9 +34,6 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
 
     private static final int MOST_NAMED = 5;
 
-    /** A node is late after its usual start, half of it again, and this. */
-    private static final long LATE_MICROS = 5 * Times.SECOND;
-
     NodesStatus status(Collection<Pool> pools) {
         int most = MOST_NODES / (pools.size() + 1);
         return new NodesStatus(
@@ -98,10 +95,9 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
     List<String> troubles(Pool pool) {
         List<String> troubles = new ArrayList<>(pool.line.troubles());
         troubles.add(pool.problem());
-        long lateMicros = pool.startTimes.usualMicros() * 3 / 2 + LATE_MICROS;
         pool.roster.entries().stream()
                 .filter(Entry::isComing)
-                .filter(entry -> !entry.problem().isEmpty() || atMicros - entry.sinceMicros() >= lateMicros)
+                .filter(entry -> !entry.problem().isEmpty() || pool.roster.isLate(entry, atMicros))
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));

@@ -48,6 +48,7 @@ final class Roster {
         private NodeListing.Node listed;
         private Stage stage = Stage.ORDERED;
         private long sinceMicros;
+        private long runsSinceMicros;
         private boolean ranBeforeThisController;
         private String lastProblem = "";
         private boolean isUnwanted;
@@ -108,6 +109,9 @@ final class Roster {
 
     private final OrderBackoff backoff;
     private final StartTimes startTimes;
+    /** From the start of a process to its first report; a JVM takes some seconds. */
+    private final StartTimes joinTimes = new StartTimes(4 * Times.SECOND);
+
     private final long timeoutMicros;
     private final Map<String, Entry> entries = new TreeMap<>();
     /** Orders for which no node is listed, oldest first. */
@@ -147,6 +151,7 @@ final class Roster {
                 lastProblem = entry.lastProblem;
             }
             if (node == null) {
+                lost(entry, now);
                 entries.remove(entry.id());
             }
         }
@@ -176,8 +181,10 @@ final class Roster {
             Order order = node.state() == State.ENDING ? null : unfilled.pollFirst();
             entry = new Entry(node, order == null ? new Order(now, false) : order);
             entry.ranBeforeThisController = !wasListed && entry.runs();
+            entry.runsSinceMicros = now;
             entries.put(node.id(), entry);
         }
+        entry.runsSinceMicros = entry.runs() ? entry.runsSinceMicros : now;
         entry.listed = node;
         entry.lastProblem = node.problem().isEmpty() ? entry.lastProblem : entry.problem();
     }
@@ -208,6 +215,7 @@ final class Roster {
     private void joined(Entry entry, long now) {
         if (entry.stage == Stage.ORDERED && entry.isOwn) {
             startTimes.add(now - entry.sinceMicros);
+            joinTimes.add(now - entry.runsSinceMicros);
         }
         entry.stage = Stage.JOINED;
         entry.sinceMicros = now;
@@ -220,13 +228,9 @@ final class Roster {
         if (entry.stage != Stage.JOINED) {
             return;
         }
-        boolean isYoung = now - entry.sinceMicros < STABLE_MICROS;
-        boolean isLost = host == null || !host.reachable();
-        if (isLost && isYoung && entry.isOwn && !entry.isUnwanted && !entry.isEnding()) {
-            backoff.failed(
-                    "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined",
-                    now);
-        } else if (!isLost && entry.isOwn && (!isYoung || entry.isUnwanted) && !entry.hasProved) {
+        if (host == null) {
+            lost(entry, now);
+        } else if (entry.isOwn && !entry.hasProved && (entry.isUnwanted || now - entry.sinceMicros >= STABLE_MICROS)) {
             entry.hasProved = true;
             backoff.proved();
         }
@@ -236,8 +240,26 @@ final class Roster {
         }
     }
 
+    private void lost(Entry entry, long now) {
+        if (entry.stage == Stage.JOINED && entry.isOwn && !entry.hasProved && !entry.isUnwanted && !entry.isEnding()) {
+            backoff.failed(
+                    "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined",
+                    now);
+        }
+    }
+
+    /** Whether a node that is expected takes much longer than the others did, from its order or from the start of its process. */
+    boolean isLate(Entry entry, long now) {
+        return now - entry.sinceMicros >= lateAfter(startTimes)
+                || (entry.runs() && now - Math.max(entry.sinceMicros, entry.runsSinceMicros) >= lateAfter(joinTimes));
+    }
+
+    private static long lateAfter(StartTimes times) {
+        return times.usualMicros() * 3 / 2 + 5 * Times.SECOND;
+    }
+
     /**
-     * Gives up nodes and orders that have not joined in time. A running node is spared if it may be one of the members that name
+     * Gives up nodes that have not joined in time. A running node is spared if it may be one of the members that name
      * no pool.
      *
      * @param anonymous when each such member first reported; {@link Long#MAX_VALUE} for one of version 0.2

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** How long the latest nodes of a pool took from their order to their first report. */
+/** How long the latest nodes of a pool took to start. */
 final class StartTimes {
 
     /** Enough for a 90th percentile that one slow start does not decide. */

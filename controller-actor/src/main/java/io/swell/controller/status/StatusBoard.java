@@ -11,7 +11,7 @@ import io.swell.controller.fleet.RoutableReplica;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.load.Receipt;
-import io.swell.controller.nodes.NodePlanner;
+import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.pace.ReportPace;
 import io.swell.controller.routes.PublishedRoutes;
 import io.swell.controller.status.ClusterMetrics.Cause;
@@ -51,7 +51,7 @@ public final class StatusBoard {
     private final Term term;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
-    private final NodePlanner nodes;
+    private final NodeScaler nodes;
     private final DeployedSpecs specs;
     private final DeploymentStatuses statuses;
     private long reports;
@@ -71,7 +71,7 @@ public final class StatusBoard {
             Term term,
             Autoscaler autoscaler,
             ReplicaFleet fleet,
-            NodePlanner nodes,
+            NodeScaler nodes,
             DeployedSpecs specs,
             long wallOffsetMicros) {
         this.term = term;
@@ -125,7 +125,7 @@ public final class StatusBoard {
                 pager.deployments(),
                 pager.processes(),
                 new MessageCounts(reports, heartbeats, urgent, snapshots, refusedEntries, hostReports),
-                from.equals(StatusPage.Cursor.START) ? nodes.status() : Optional.empty());
+                from.equals(StatusPage.Cursor.START) ? nodes.planner().status() : Optional.empty());
         return new StatusPage(status, pager.next(), pager.isLast());
     }
 
@@ -140,13 +140,15 @@ public final class StatusBoard {
         return new ClusterMetrics(
                 term,
                 pace.lagMicros(),
-                fleet.nodeDemand(),
+                nodes.nodeDemand(nowMicros),
                 specs.inOrder().stream()
                         .map(id -> metrics(Objects.requireNonNull(specs.config(id))))
                         .toList(),
                 autoscaler.load().view(nowMicros),
                 Map.copyOf(decisions),
-                nodes.hasPools() ? Optional.of(nodes.status().orElse(NodesStatus.UNKNOWN)) : Optional.empty());
+                nodes.planner().hasPools()
+                        ? Optional.of(nodes.planner().status().orElse(NodesStatus.UNKNOWN))
+                        : Optional.empty());
     }
 
     private OfDeployment metrics(DeploymentConfig config) {

@@ -229,6 +229,19 @@ class GrowingPoolsTest {
     }
 
     @Test
+    void ordersEverMoreRarelyIfNodesDieSoonAfterJoining() {
+        PooledCluster cluster = new PooledCluster(WEB).scale("web", 2);
+        for (int second = 0; second < 3_600; second++) {
+            if (!cluster.run(1).hosts().isEmpty()) {
+                cluster.run(5).platform().machines.clear();
+                cluster.platform().ordered = 0;
+            }
+        }
+        assertThat(cluster.platform().orders).isBetween(3, 12);
+        assertThat(cluster.pool().troubles()).singleElement().asString().contains("after it had joined");
+    }
+
+    @Test
     void namesAQuotaAndTakesItsOrdersBack() {
         PooledCluster cluster = new PooledCluster(WEB).run(5);
         cluster.platform().quota = 1;
@@ -242,11 +255,10 @@ class GrowingPoolsTest {
 
     @Test
     void namesAndRemovesANodeThatRunsAndNeverJoins() {
-        PooledCluster cluster =
-                new PooledCluster(WEB + "node-pools.general { start-time = 6s, start-timeout = 1m }").run(5);
+        PooledCluster cluster = new PooledCluster(WEB + "node-pools.general { start-timeout = 1m }").run(5);
         cluster.addOutside("own", 0.5);
         cluster.run(5).platform().fate = Fate.ISOLATED;
-        cluster.scale("web", 2).run(15);
+        cluster.scale("web", 2).run(5 + 15); // its process runs after 5 s
         assertThat(cluster.pool().troubles())
                 .singleElement()
                 .asString()

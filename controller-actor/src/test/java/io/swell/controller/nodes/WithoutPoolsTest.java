@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
 import io.swell.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,21 @@ class WithoutPoolsTest {
             cluster.run(1).scale(name, random.nextInt(7)).run(random.nextInt(70));
         }
         return cluster;
+    }
+
+    @Test
+    void anOutsideScalerIsToldToKeepOneNodeForAWorkerThatNobodyElseReads() {
+        PooledCluster cluster = new PooledCluster(
+                        "deployments.queue.autoscaling { min-replicas = 0, backlog.drain-within = 1m }")
+                .run(5);
+        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isEqualTo(1);
+
+        cluster.scaler.offered(
+                new DeploymentId("queue"), cluster.addOutside("node", 1).process.address(), cluster.now);
+        assertThat(cluster.run(1).scaler.nodeDemand(cluster.now).wanted()).isEqualTo(1);
+
+        cluster.scaler.offered(new DeploymentId("queue"), "controller:2551", cluster.now);
+        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isZero();
     }
 
     @Test

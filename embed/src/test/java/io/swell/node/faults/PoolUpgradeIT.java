@@ -16,6 +16,10 @@ import org.junit.jupiter.api.Test;
 /** A pool in the middle of an upgrade: its provider lists a node of the released version and a present one. */
 class PoolUpgradeIT {
 
+    /** The released version lacks the failure detector of the tests. */
+    private static final String SLOW_MACHINE =
+            FaultCluster.HEARTBEATS + "akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s";
+
     private static final String CALL = "the provider is to ";
 
     /** Lists the nodes that the test starts, and prints what it should do. */
@@ -45,7 +49,7 @@ class PoolUpgradeIT {
 
     @Test
     void onlyThePresentNodeIsRemovedAndNoCallFails() {
-        try (FaultCluster cluster = new FaultCluster("pool-upgrade", "")) {
+        try (FaultCluster cluster = new FaultCluster("pool-upgrade", SLOW_MACHINE)) {
             cluster.runFrom(ReleasedVersion.classPath());
             NodeProcess first = cluster.start("first", "controller");
             NodeProcess old = cluster.start("old", "handle, replica");
