@@ -80,6 +80,9 @@ final class Layout {
         }
     }
 
+    /** @param version empty if no node refuses it, so that thousands of deployments are placed together */
+    private record Alike(Shape shape, String version) {}
+
     /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
     private static final int MOST_DENIED = 2_000;
 
@@ -144,27 +147,34 @@ final class Layout {
                 .flatMap(room -> requireNonNull(room.host).replicas().stream())
                 .filter(Held::serving)
                 .forEach(replica -> kept.merge(replica.deployment(), 1, Integer::sum));
-        for (Demand demand : deployments.stream()
-                .filter(each -> each.missing() > 0)
-                .sorted(largestFirst().thenComparing(Demand::deployment))
-                .toList()) {
-            Shape shape = shapes.of(demand.resources());
-            int count = Math.max(0, demand.missing() - kept.getOrDefault(demand.deployment(), 0));
-            Missing missing = new Missing(shape, demand.version(), count, "replicas of " + demand.deployment());
-            List<Pool> pools = poolsFor(shape, demand.version());
-            missing.isStarved = demand.isStarved() && !pools.isEmpty();
-            if (!place(missing, pools)) {
-                misfits.add(demand);
+        Set<String> refused = new HashSet<>();
+        all.forEach(room -> refused.addAll(requireNonNull(room.host).refusedVersions()));
+        growths.keySet().forEach(pool -> refused.addAll(pool.refusedVersions()));
+        Map<Alike, List<Demand>> groups = new LinkedHashMap<>();
+        for (Demand demand : deployments) {
+            if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
+                Alike kind = new Alike(
+                        shapes.of(demand.resources()), refused.contains(demand.version()) ? demand.version() : "");
+                groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
+            }
+        }
+        for (Alike kind : groups.keySet().stream().sorted(largestFirst()).toList()) {
+            List<Demand> group = requireNonNull(groups.get(kind));
+            long count = group.stream()
+                    .mapToLong(demand -> demand.missing() - kept.getOrDefault(demand.deployment(), 0))
+                    .sum();
+            String purpose = "replicas of " + group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
+            Missing missing =
+                    new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
+            if (!place(missing, poolsFor(kind.shape(), kind.version()))) {
+                misfits.addAll(group);
             }
         }
     }
 
-    private Comparator<Demand> largestFirst() {
-        Map<Shape, Double> shares = new HashMap<>();
-        return Comparator.comparingInt(
-                        (Demand demand) -> -shapes.of(demand.resources()).scarceKinds())
-                .thenComparingDouble(
-                        demand -> -shares.computeIfAbsent(shapes.of(demand.resources()), this::largestShare));
+    private Comparator<Alike> largestFirst() {
+        return Comparator.comparingInt((Alike kind) -> -kind.shape().scarceKinds())
+                .thenComparingDouble(kind -> -largestShare(kind.shape()));
     }
 
     private double largestShare(Shape shape) {

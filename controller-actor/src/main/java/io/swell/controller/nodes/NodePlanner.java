@@ -176,11 +176,11 @@ public final class NodePlanner implements NodeSupply {
         return Optional.ofNullable(latest).map(plan -> plan.status(pools.values()));
     }
 
-    /** By pool, what keeps it from its size, as of the latest plan. */
+    /** By pool, what keeps it from its size, as of the latest plan; a node that is merely late does not count. */
     public Map<String, List<String>> troubles() {
         Plan plan = latest;
         Map<String, List<String>> troubles = new TreeMap<>();
-        pools.forEach((name, pool) -> troubles.put(name, plan == null ? List.of() : plan.troubles(pool)));
+        pools.forEach((name, pool) -> troubles.put(name, plan == null ? List.of() : plan.troubles(pool, false)));
         return troubles;
     }
 

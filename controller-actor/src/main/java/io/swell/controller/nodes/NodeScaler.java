@@ -14,6 +14,7 @@ import io.swell.controller.load.Reporters;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class NodeScaler {
     private final DeployedSpecs specs;
     private final long beganMicros;
     private final Map<DeploymentId, BacklogOutlook> outlooks = new HashMap<>();
+    private final Map<ResourceAmounts, Long> startMicros = new HashMap<>();
     /** By worker and address, when a process last offered to read its backlog. */
     private final Map<DeploymentId, Map<String, Long>> offers = new HashMap<>();
 
@@ -134,6 +136,7 @@ public final class NodeScaler {
     private void sample(long nowMicros) {
         outlooks.keySet().retainAll(specs.ids());
         longestLookBackMicros = 0;
+        startMicros.clear();
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
             DeploymentLoad load = autoscaler.load().load(id);
@@ -146,9 +149,7 @@ public final class NodeScaler {
                                 load.arrivals(),
                                 load.counters().completions()));
             }
-            autoscaler
-                    .of(id)
-                    .nodeStart((double) planner.startMicros(config.resources()) / Times.SECOND, fleet.pending(id) > 0);
+            autoscaler.of(id).nodeStart((double) startMicros(config) / Times.SECOND, fleet.pending(id) > 0);
             longestLookBackMicros = Math.max(
                     longestLookBackMicros, Times.micros(config.autoscaling().lookBackPeriod()));
         }
@@ -169,6 +170,10 @@ public final class NodeScaler {
         return new ReplicaNeed(Math.max(need.least(), Math.min(need.replicas(), most)), need.least());
     }
 
+    private long startMicros(DeploymentConfig config) {
+        return startMicros.computeIfAbsent(config.resources(), planner::startMicros);
+    }
+
     private int toBuyFor(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
         if (config == null || !config.hosted()) {
@@ -180,7 +185,7 @@ public final class NodeScaler {
         if (outlook == null || need.replicas() <= running) {
             return need.replicas();
         }
-        int most = outlook.mostReplicas(config, running, planner.startMicros(config.resources()));
+        int most = outlook.mostReplicas(config, running, startMicros(config));
         return Math.min(need.replicas(), Math.max(Math.max(need.least(), running), most));
     }
 

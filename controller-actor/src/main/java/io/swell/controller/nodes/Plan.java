@@ -84,7 +84,7 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                 pool.spare(),
                 pool.startTimes.usualMicros() / 1_000,
                 pool.managedBy(),
-                troubles(pool),
+                troubles(pool, true),
                 Stream.concat(members, absent)
                         .sorted(Comparator.comparing(NodeStatus::id))
                         .limit(mostNodes)
@@ -92,12 +92,13 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                 pool.ledger.usage(config.pricePerHour()));
     }
 
-    List<String> troubles(Pool pool) {
+    /** @param withLate whether to name nodes that are merely late */
+    List<String> troubles(Pool pool, boolean withLate) {
         List<String> troubles = new ArrayList<>(pool.line.troubles());
         troubles.add(pool.problem());
         pool.roster.entries().stream()
                 .filter(Entry::isComing)
-                .filter(entry -> !entry.problem().isEmpty() || pool.roster.isLate(entry, atMicros))
+                .filter(entry -> !entry.problem().isEmpty() || (withLate && pool.roster.isLate(entry, atMicros)))
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
@@ -121,7 +122,7 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
         }
         return entry.runs()
                 ? "runs, but has not joined the cluster " + time + " after its order"
-                : "was ordered " + time + " ago";
+                : "does not run yet, " + time + " after its order";
     }
 
     private NodeStatus absent(Entry entry) {

@@ -4,6 +4,7 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.Packing;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +39,16 @@ final class Room {
 
         private final Map<String, Integer> positions = new HashMap<>();
         private final Map<ResourceAmounts, Shape> known = new HashMap<>();
+        /** Saves hashing the amounts again for each replica. */
+        private final IdentityHashMap<ResourceAmounts, Shape> seen = new IdentityHashMap<>();
 
         Shape of(ResourceAmounts resources) {
-            return known.computeIfAbsent(resources, this::create);
+            Shape shape = seen.get(resources);
+            if (shape == null) {
+                shape = known.computeIfAbsent(resources, this::create);
+                seen.put(resources, shape);
+            }
+            return shape;
         }
 
         private Shape create(ResourceAmounts resources) {
