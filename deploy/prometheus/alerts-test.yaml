@@ -157,3 +157,16 @@ tests:
         exp_samples:
           - { labels: '{alertname="SwellBottleneckBehindHandler", job="live", deployment="orders"}', value: 1 }
           - { labels: '{alertname="SwellProcessorsUsedUp", job="live", deployment="search"}', value: 1 }
+
+  - name: a pool in trouble is named, once that has lasted
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_pool_troubles{job="live", pool="gpu"}', values: 2x30 }
+      - { series: 'swell_pool_troubles{job="live", pool="general"}', values: 0x30 }
+      - { series: 'swell_pool_troubles{job="live", pool="brief"}', values: 0x7 1x20 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="SwellPoolInTrouble", job="live", pool="gpu"}', value: 1 }

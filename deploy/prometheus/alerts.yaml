@@ -95,6 +95,14 @@ groups:
           summary: '{{ $value }} replicas of {{ $labels.deployment }} fit on no node.'
           description: Add nodes up to swell_nodes_wanted, or let each replica need less (resources of the deployment).
 
+      - alert: SwellPoolInTrouble
+        expr: swell_pool_troubles > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The pool {{ $labels.pool }} cannot add or remove the nodes that it should.
+          description: Run "./swell explain --nodes", which names the cause, such as a quota, a node that does not start, or max-nodes.
+
       - alert: SwellHeldBack
         expr: swell_replicas_wanted > swell_replicas_target
         for: 15m

@@ -39,13 +39,24 @@ abstract class OperatorCommand extends Subcommand {
         }
     }
 
-    @Command(name = "explain", description = "Explain why a deployment has its number of replicas.")
+    @Command(name = "explain", description = "Explain why a deployment has its replicas, or a pool its nodes.")
     static final class Explain extends OperatorCommand {
-        @Parameters(paramLabel = "NAME", description = "The deployment.")
-        private String name = "";
+
+        @Parameters(paramLabel = "NAME", arity = "0..1", description = "The deployment.")
+        private @Nullable String name;
+
+        @Option(
+                names = "--nodes",
+                description = "Instead of a deployment: why each node stays, and what the pools cost.")
+        private boolean nodes;
 
         @Override
         OperatorRequest request(Flags flags) {
+            if (name == null) {
+                flags.require(nodes, "NAME", "must be given, or else --nodes", "missing");
+                return OperatorRequest.explainNodes();
+            }
+            flags.require(!nodes, "--nodes", "must not stand beside the name of a deployment", name);
             return OperatorRequest.explain(flags.deployment(name));
         }
     }

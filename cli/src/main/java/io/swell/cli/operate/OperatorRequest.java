@@ -44,6 +44,10 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
         return query("/" + deployment, DeploymentView.class, StatusText::explained);
     }
 
+    public static OperatorRequest explainNodes() {
+        return query("", DeploymentsView.class, (view, zone) -> PoolText.explained(view.nodes()));
+    }
+
     public static OperatorRequest scale(
             DeploymentId deployment, int replicas, Optional<String> time, Optional<String> reason) {
         return order(deployment, "scale", with(object().put("replicas", replicas), time, reason), target -> {

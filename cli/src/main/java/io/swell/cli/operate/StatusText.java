@@ -26,6 +26,9 @@ final class StatusText {
         view.differingNodes()
                 .forEach(node -> lines.add(
                         node + " declares other deployments than the controller's node; its log names the keys"));
+        if (view.nodes() != null) {
+            lines.addAll(PoolText.summary(view.nodes()));
+        }
         return lines;
     }
 

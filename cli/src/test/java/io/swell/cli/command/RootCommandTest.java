@@ -349,7 +349,8 @@ class RootCommandTest {
                 "resume echo --url localhost:80 ! --url must be such as http://127.0.0.1:25580, was: localhost:80",
                 "explain echo --config no.conf ! --config must be a file that can be read, was: no.conf",
                 "scale echo ! swell: Missing required parameter: 'REPLICAS'",
-                "explain ! swell: Missing required parameter: 'NAME'",
+                "explain ! NAME must be given, or else --nodes, was: missing",
+                "explain echo --nodes ! --nodes must not stand beside the name of a deployment, was: echo",
             })
     void operatorCommandsReportInvalidArguments(String arguments, String expected) {
         assertThat(swell(arguments.split(" "))).isEqualTo(ExitCode.BAD_INPUT);

@@ -38,6 +38,8 @@ final class NodeLedger {
         }
     }
 
+    final PoolHistory history = new PoolHistory();
+
     private final Uses total = new Uses();
     private Uses present = new Uses();
     private long countedMicros = Long.MIN_VALUE;
@@ -51,6 +53,12 @@ final class NodeLedger {
             double passed = (double) (now - countedMicros) / Times.SECOND;
             total.add(present, passed);
             seconds += passed;
+            history.add(
+                    passed,
+                    nodes,
+                    present.deployments.values().stream()
+                            .mapToDouble(Double::doubleValue)
+                            .sum());
         }
         countedMicros = now;
         present = new Uses();

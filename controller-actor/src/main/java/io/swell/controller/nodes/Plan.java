@@ -89,7 +89,8 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                         .sorted(Comparator.comparing(NodeStatus::id))
                         .limit(mostNodes)
                         .toList(),
-                pool.ledger.usage(config.pricePerHour()));
+                pool.ledger.usage(config.pricePerHour()),
+                pool.ledger.history.timeline());
     }
 
     /** @param withLate whether to name nodes that are merely late */

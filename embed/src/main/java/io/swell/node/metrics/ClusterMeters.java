@@ -12,16 +12,14 @@ import io.swell.controller.load.ProcessView;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
-import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +48,7 @@ final class ClusterMeters {
                     "Nodes that can run replicas, without those that are leaving.",
                     metrics -> metrics.nodes().present()));
 
-    /** With pools it has a row for each, and no row for all. */
+    /** Without pools; with them, {@link PoolMeters} has a row for each. */
     private static final Figure NODES_WANTED = new Figure(
             "swell.nodes.wanted", "", "Nodes that all replicas need, by their resources.", metrics -> metrics.nodes()
                     .wanted());
@@ -100,7 +98,7 @@ final class ClusterMeters {
     private final List<Gauge> gauges = new ArrayList<>();
     private final Map<DeploymentFigure, MultiGauge> byDeployment = new LinkedHashMap<>();
     private final MultiGauge reportAges;
-    private final MultiGauge wantedByPool;
+    private final PoolMeters pools;
     private final Map<Cause, Long> counted = new HashMap<>();
     private Term countedTerm = Term.NONE;
 
@@ -119,9 +117,7 @@ final class ClusterMeters {
                             .description(figure.description())
                             .register(registry));
         }
-        this.wantedByPool = MultiGauge.builder(NODES_WANTED.name())
-                .description(NODES_WANTED.description())
-                .register(registry);
+        this.pools = new PoolMeters(registry);
         this.reportAges = MultiGauge.builder("swell.report.age")
                 .baseUnit("seconds")
                 .description("Time since the last load report of each node.")
@@ -159,6 +155,7 @@ final class ClusterMeters {
         ages = reported;
         showRows();
         count(metrics);
+        pools.show(metrics.term(), metrics.pools().map(NodesStatus::pools).orElse(List.of()));
     }
 
     /** No controller runs in this process. */
@@ -166,6 +163,7 @@ final class ClusterMeters {
         if (latest != null) {
             gauges.forEach(registry::remove);
             gauges.clear();
+            pools.hide();
             latest = null;
             deployments = Map.of();
             ages = Map.of();
@@ -183,28 +181,11 @@ final class ClusterMeters {
                                 name -> Row.of(Tags.of("deployment", name), () -> value(figure, deployments.get(name))))
                         .toList(),
                 false));
-        wantedByPool.register(
-                pools().map(PoolStatus::name)
-                        .<Row<?>>map(name -> Row.of(Tags.of("pool", name), () -> wanted(name)))
-                        .toList(),
-                false);
         reportAges.register(
                 ages.keySet().stream()
                         .<Row<?>>map(node -> Row.of(Tags.of("node", node), () -> ages.getOrDefault(node, Double.NaN)))
                         .toList(),
                 false);
-    }
-
-    private Stream<PoolStatus> pools() {
-        return Optional.ofNullable(latest).flatMap(ClusterMetrics::pools).stream()
-                .flatMap(nodes -> nodes.pools().stream());
-    }
-
-    private double wanted(String pool) {
-        return pools().filter(each -> each.name().equals(pool))
-                .mapToDouble(PoolStatus::wanted)
-                .findFirst()
-                .orElse(Double.NaN);
     }
 
     private static double has(OfDeployment deployment, Bottleneck bottleneck) {

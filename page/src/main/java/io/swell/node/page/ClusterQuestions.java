@@ -73,9 +73,11 @@ final class ClusterQuestions {
                 .thenCompose(status -> past.thenCombine(
                         hosts,
                         (known, rooms) -> new NodesView(
-                                overview(status, known).header(), ClusterNodes.of(system, status, rooms))))
-                .exceptionally(
-                        failure -> new NodesView(header(reason(failure), 0), ClusterNodes.of(system, null, List.of())));
+                                overview(status, known).header(),
+                                ClusterNodes.of(system, status, rooms),
+                                status.nodes().orElse(null))))
+                .exceptionally(failure ->
+                        new NodesView(header(reason(failure), 0), ClusterNodes.of(system, null, List.of()), null));
     }
 
     /** One deployment; while no controller answers, only its history. */

@@ -9,6 +9,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.HistoryAnswer;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import java.util.ArrayList;
@@ -64,9 +65,18 @@ record Overview(HeaderView header, List<RowView> rows) {
                 running,
                 target,
                 replicaSeconds(past.hour().found()),
-                status.processes().size());
+                status.processes().size(),
+                status.nodes().map(Overview::troubles).orElse(List.of()));
         Controller controller = new Controller(address, past.seconds().watchedMillis());
         return new Overview(new HeaderView(nowMillis, null, controller, cluster), rows);
+    }
+
+    private static List<String> troubles(NodesStatus nodes) {
+        List<String> troubles = new ArrayList<>();
+        nodes.pools().forEach(pool -> pool.troubles()
+                .forEach(trouble -> troubles.add("pool " + pool.name() + ": " + trouble)));
+        troubles.addAll(nodes.troubles());
+        return troubles;
     }
 
     /** The state of one deployment, as its row shows it. */

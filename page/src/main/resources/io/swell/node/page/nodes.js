@@ -3,6 +3,7 @@
 import { fill, h, say } from "./dom.js";
 import { count, duration, number } from "./format.js";
 import { band } from "./overview.js";
+import { poolCard } from "./pools.js";
 
 /** @typedef {import("./types.js").ClusterNode} ClusterNode */
 
@@ -17,13 +18,17 @@ export function nodes() {
   const numbers = band();
   const body = h("div", { role: "rowgroup" });
   const about = h("p", { class: "about" });
+  const cards = h("div");
   const heads = ["Node", "Roles", "Last report", "Replicas", "Declared", "Measured", "Runs"];
   /** @type {Map<string, {element: HTMLElement, update: (node: ClusterNode) => void}>} */
   const rows = new Map();
 
   /** @param {import("./types.js").Nodes} message */
-  function show({ header, nodes: all }) {
+  function show({ header, nodes: all, pools }) {
     numbers.show(header);
+    if (!header.away) {
+      fill(cards, ...(pools?.pools ?? []).map((pool) => poolCard(pool, header.at)));
+    }
     if (header.controller.since > 0) {
       const age = duration(Math.max(0, header.at - header.controller.since) / 1000);
       const next = all.some((node) => !node.controls && node.state === "up" && node.roles.includes("controller"))
@@ -48,6 +53,8 @@ export function nodes() {
       "div",
       { class: "nodes" },
       numbers.element,
+      numbers.troubles,
+      cards,
       about,
       h(
         "section",

@@ -63,6 +63,7 @@ export function band() {
     return { name, value, label, box: h("div", { class: name }, value, label) };
   });
   const element = h("section", { class: "band", "aria-label": "The cluster in numbers" }, ...parts.map((part) => part.box));
+  const troubles = h("a", { class: "card pool-troubles", href: "#/nodes", role: "status", hidden: true });
 
   /** @param {string} name @param {string} value @param {string} label */
   function set(name, value, label) {
@@ -77,6 +78,8 @@ export function band() {
   function show({ at, cluster }) {
     if (cluster) {
       element.classList.toggle("troubled", cluster.attention > 0);
+      troubles.hidden = cluster.poolTroubles.length === 0;
+      say(troubles, cluster.poolTroubles.join("\n"));
       document.title = cluster.attention > 0 ? `(${cluster.attention}) Swell` : "Swell";
       set("attention", `${count(cluster.attention)} of ${count(cluster.deployments)}`, "need attention");
       set("rate", number(cluster.rate), "requests/s");
@@ -88,7 +91,7 @@ export function band() {
     }
   }
 
-  return { element, show };
+  return { element, troubles, show };
 }
 
 /** The list. */
@@ -124,6 +127,7 @@ export function overview() {
     "div",
     { class: "overview" },
     numbers.element,
+    numbers.troubles,
     h("div", { class: "tools" }, h("div", { class: "filters", role: "group", "aria-label": "Show" }, ...filters.map((each) => each.button)), search),
     h(
       "section",

@@ -41,6 +41,7 @@
  * @property {number} target
  * @property {number} replicaSeconds
  * @property {number} nodes
+ * @property {string[]} poolTroubles
  */
 
 /**
@@ -74,7 +75,38 @@
  * @property {string[]} deployments
  */
 
-/** @typedef {{header: Header, nodes: ClusterNode[]}} Nodes */
+/** @typedef {{id: string, address: string, state: string, replicas: number, used: number, why: string}} PoolNode */
+
+/**
+ * @typedef {object} Usage node-seconds of a pool, by what they were paid for
+ * @property {number} seconds how long they have been counted
+ * @property {number} peakNodes
+ * @property {number} pricePerHour
+ * @property {Record<string, number>} deployments
+ * @property {number} spare
+ * @property {number} starting
+ * @property {number} draining
+ * @property {number} unusable
+ * @property {{nodeSeconds: number, price: number}} paid
+ * @property {{nodeSeconds: number, price: number}} fixedFleet
+ */
+
+/**
+ * @typedef {object} Pool
+ * @property {string} name
+ * @property {string} provider
+ * @property {number} minNodes
+ * @property {number} maxNodes
+ * @property {number} count
+ * @property {number} wanted
+ * @property {number} startMillis
+ * @property {string} managedBy
+ * @property {PoolNode[]} nodes
+ * @property {Usage} usage
+ * @property {{stepSeconds: number, paid: number[], used: number[]}} timeline
+ */
+
+/** @typedef {{header: Header, nodes: ClusterNode[], pools: {pools: Pool[]} | null}} Nodes */
 
 /** @typedef {{name: string, load: (number | null)[], capacity: (number | null)[]}} Line */
 

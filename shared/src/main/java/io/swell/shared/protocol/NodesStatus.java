@@ -38,7 +38,50 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
             String managedBy,
             List<String> troubles,
             List<NodeStatus> nodes,
-            Usage usage) {}
+            Usage usage,
+            Timeline timeline) {
+
+        /** Without a timeline. */
+        public PoolStatus(
+                String name,
+                String provider,
+                int minNodes,
+                int maxNodes,
+                int count,
+                int wanted,
+                double spare,
+                long startMillis,
+                String managedBy,
+                List<String> troubles,
+                List<NodeStatus> nodes,
+                Usage usage) {
+            this(
+                    name,
+                    provider,
+                    minNodes,
+                    maxNodes,
+                    count,
+                    wanted,
+                    spare,
+                    startMillis,
+                    managedBy,
+                    troubles,
+                    nodes,
+                    usage,
+                    Timeline.EMPTY);
+        }
+    }
+
+    /**
+     * The size of a pool since this controller began, for 36 hours at most. Each value is the mean of a step, oldest first.
+     *
+     * @param paid nodes
+     * @param used how many nodes' worth of that the replicas took
+     */
+    public record Timeline(int stepSeconds, List<Double> paid, List<Double> used) {
+
+        public static final Timeline EMPTY = new Timeline(1, List.of(), List.of());
+    }
 
     /**
      * One node.
@@ -79,6 +122,13 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
 
         /** No deployment can have this name. */
         public static final String OTHERS = "(others)";
+
+        /** Node-seconds of all deployments together. */
+        public double ofDeployments() {
+            return deployments.values().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .sum();
+        }
 
         /** Adds up the bills. */
         public static Usage of(

@@ -95,6 +95,7 @@ class MetricsPartTest {
                                 akka.coordinated-shutdown.exit-jvm = off
                                 swell.management { enabled = true, port = 0 }
                                 swell.deployments.halves.autoscaling { min-replicas = 0, slo.wait = 1s }
+                                swell.node-pools.general { provider = external, resources.cpu = 4, max-nodes = 1 }
                                 swell.deployments.idle.autoscaling.min-replicas = 0
                                 swell.deployments.mail.autoscaling.min-replicas = 0
                                 """)
@@ -116,6 +117,7 @@ class MetricsPartTest {
         do {
             served = PrometheusText.read(get("").body());
         } while (!served.containsKey("jvm_gc_pause_seconds")
+                || !served.containsKey("swell_pool_nodes")
                 || !served.containsKey("swell_jobs_dead")
                 || value("swell_jobs_stalled", "deployment", "mail") != 0);
     }
@@ -141,7 +143,7 @@ class MetricsPartTest {
         assertThat(value("swell_requests_late_allowed_ratio", "deployment", "halves"))
                 .isEqualTo(0.01);
         assertThat(value("swell_nodes")).isEqualTo(1);
-        assertThat(value("swell_nodes_wanted")).isEqualTo(1);
+        assertThat(value("swell_nodes_wanted", "pool", "general")).isZero();
         assertThat(value("swell_controller_term")).isEqualTo(1);
     }
 

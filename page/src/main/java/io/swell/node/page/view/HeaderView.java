@@ -1,5 +1,6 @@
 package io.swell.node.page.view;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public record HeaderView(long at, @Nullable String away, Controller controller, 
      * @param running replicas that take requests
      * @param target replicas that there should be
      * @param replicaSeconds replicas starting, running or draining over the last hour
+     * @param poolTroubles why node pools do not get or lose the nodes that they should
      */
     public record Cluster(
             long since,
@@ -40,7 +42,8 @@ public record HeaderView(long at, @Nullable String away, Controller controller, 
             int running,
             int target,
             double replicaSeconds,
-            int nodes) {}
+            int nodes,
+            List<String> poolTroubles) {}
 
     /** The same data, marked as old. */
     public HeaderView away(String why) {

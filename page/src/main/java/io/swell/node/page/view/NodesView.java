@@ -1,11 +1,16 @@
 package io.swell.node.page.view;
 
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of the cluster, in order of address. */
-public record NodesView(HeaderView header, List<NodeView> nodes) {
+/**
+ * The nodes of the cluster, in order of address.
+ *
+ * @param pools null without node pools, or if no controller answers
+ */
+public record NodesView(HeaderView header, List<NodeView> nodes, @Nullable NodesStatus pools) {
 
     /**
      * One node.

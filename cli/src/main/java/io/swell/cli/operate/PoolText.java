@@ -1,0 +1,92 @@
+package io.swell.cli.operate;
+
+import io.swell.cli.text.CostText;
+import io.swell.cli.text.Figures;
+import io.swell.cli.text.TextTable;
+import io.swell.shared.input.LogText;
+import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.NodesStatus.NodeStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Formats node pools: their size, cost and troubles, and why each node stays. */
+final class PoolText {
+
+    private PoolText() {}
+
+    /** A line for each pool and each trouble. */
+    static List<String> summary(NodesStatus nodes) {
+        List<String> lines = new ArrayList<>();
+        for (PoolStatus pool : nodes.pools()) {
+            lines.add(size(pool) + "; " + CostText.sentence(pool.usage()));
+            lines.addAll(troubles(pool));
+        }
+        nodes.troubles().forEach(trouble -> lines.add(printable(trouble)));
+        return lines;
+    }
+
+    /** @param nodes null without pools */
+    static List<String> explained(@Nullable NodesStatus nodes) {
+        if (nodes == null || nodes.pools().isEmpty()) {
+            return List.of("no node pool is configured (swell.node-pools), or the controller has just begun");
+        }
+        List<String> lines = new ArrayList<>();
+        for (PoolStatus pool : nodes.pools()) {
+            lines.add(size(pool));
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "provider %s, %d to %d nodes; a node starts in %s; spare room of %.1f nodes",
+                    pool.provider(),
+                    pool.minNodes(),
+                    pool.maxNodes(),
+                    Figures.seconds(pool.startMillis() / 1e3),
+                    pool.spare()));
+            lines.addAll(troubles(pool));
+            lines.addAll(table(pool.nodes()));
+            lines.add("");
+            lines.add(CostText.sentence(pool.usage()));
+            lines.addAll(CostText.table(pool.usage()));
+            lines.add("");
+        }
+        if (!nodes.outside().isEmpty()) {
+            lines.add("outside the pools");
+            lines.addAll(table(nodes.outside()));
+        }
+        nodes.troubles().forEach(trouble -> lines.add(printable(trouble)));
+        return lines.get(lines.size() - 1).isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+    }
+
+    private static String size(PoolStatus pool) {
+        return "pool " + pool.name() + " has " + CostText.nodes(pool.count())
+                + (pool.wanted() == pool.count() ? "" : " and needs " + pool.wanted())
+                + (pool.managedBy().isEmpty() ? "" : " (sized by " + printable(pool.managedBy()) + ")");
+    }
+
+    private static List<String> troubles(PoolStatus pool) {
+        return pool.troubles().stream()
+                .map(trouble -> "pool " + pool.name() + " is in trouble: " + printable(trouble))
+                .toList();
+    }
+
+    private static List<String> table(List<NodeStatus> nodes) {
+        TextTable table = new TextTable("node", "address", "state", ">replicas", ">used", "why it stays");
+        for (NodeStatus node : nodes) {
+            table.row(
+                    node.id().isEmpty() ? "-" : printable(node.id()),
+                    node.address().isEmpty() ? "-" : node.address(),
+                    node.state(),
+                    node.replicas(),
+                    Math.round(100 * node.used()) + " %",
+                    printable(node.why()));
+        }
+        return nodes.isEmpty() ? List.of() : table.withoutEmptyColumns("node").lines();
+    }
+
+    /** Providers quote other programs, whose control characters a terminal would obey. */
+    private static String printable(String text) {
+        return LogText.oneLine(text);
+    }
+}

@@ -1,0 +1,61 @@
+package io.swell.cli.operate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.node.management.view.DeploymentsView;
+import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.NodesStatus.NodeStatus;
+import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Usage;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PoolTextTest {
+
+    private static final Usage USAGE =
+            Usage.of(36_000, 5, 0.5, Map.of("api", 18_000.0, "web", 54_000.0), 18_000, 7_200, 3_600, 7_200);
+
+    @Test
+    void statusHasTheCostAndTheTroublesOfEachPool() throws Exception {
+        assertThat(text(OperatorRequest.showAll(), USAGE))
+                .endsWith(
+                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than a fixed fleet of 5 nodes (25.00)",
+                        "pool general is in trouble: exceeded quota", "no node is ordered for llm");
+    }
+
+    @Test
+    void explainSaysWhyEachNodeStaysAndWhatWasPaidFor() throws Exception {
+        assertThat(text(OperatorRequest.explainNodes(), USAGE).stream().map(line -> line.replaceAll(" +", " ")))
+                .containsSequence(
+                        "a 10.0.0.1:25520 open 3 75 % web fits nowhere else", "b - starting 0 0 % was ordered 5 s ago")
+                .containsSequence(
+                        "replicas of web 15.0 7.50 50 %",
+                        "replicas of api 5.0 2.50 17 %",
+                        "spare room 5.0 2.50 17 %",
+                        "starting 2.0 1.00 7 %",
+                        "draining 1.0 0.50 3 %",
+                        "unusable room 2.0 1.00 7 %",
+                        "total 30.0 15.00 100 %",
+                        "fixed fleet of 5 nodes 50.0 25.00 167 %");
+    }
+
+    @Test
+    void aPoolThatNeverHadANodeOrAPriceShowsNeither() throws Exception {
+        assertThat(text(OperatorRequest.explainNodes(), Usage.of(5, 0, 0, Map.of(), 0, 0, 0, 0)))
+                .contains("0.00 node-hours in 5 s")
+                .noneMatch(line -> line.contains("price") || line.contains("NaN"));
+    }
+
+    private static List<String> text(OperatorRequest request, Usage usage) throws JsonProcessingException {
+        List<NodeStatus> nodes = List.of(
+                new NodeStatus("a", "10.0.0.1:25520", "open", 3, 0.75, "web fits nowhere else"),
+                new NodeStatus("b", "", "starting", 0, 0, "was ordered 5 s ago"));
+        PoolStatus pool = new PoolStatus(
+                "general", "kubernetes", 0, 9, 2, 3, 0.5, 60_000, "", List.of("exceeded quota"), nodes, usage);
+        NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is ordered for llm"));
+        return request.text().of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status)), ZoneOffset.UTC);
+    }
+}

@@ -1,0 +1,15 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { saving } from "../../main/resources/io/swell/node/page/pools.js";
+
+const usage = { seconds: 36_000, peakNodes: 5, pricePerHour: 0.5, deployments: {}, spare: 0, starting: 0, draining: 0, unusable: 0 };
+
+test("the cost of a pool stands beside that of a fixed fleet", () => {
+  const bills = { paid: { nodeSeconds: 108_000, price: 15 }, fixedFleet: { nodeSeconds: 180_000, price: 25 } };
+  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 40 % less than a fixed fleet of 5 nodes.");
+});
+
+test("a pool without nodes and without a price is compared with nothing", () => {
+  const none = { nodeSeconds: 0, price: 0 };
+  assert.equal(saving({ ...usage, pricePerHour: 0, paid: none, fixedFleet: none }), "0.00 node-hours in 10 h.");
+});
