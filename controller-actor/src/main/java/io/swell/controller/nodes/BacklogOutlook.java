@@ -37,7 +37,7 @@ final class BacklogOutlook {
     /** So many samples of a new backlog are awaited for a first service time. */
     private static final int PATIENCE = 2;
 
-    /** A queue that changes by less than a tenth in so many samples is no backlog but load: callers that wait for their answers. */
+    /** A queue that keeps its length for so many samples is no backlog but load: callers that wait for their answers. */
     private static final int STANDING = 15;
 
     /** The service time is the mean of about so many requests. */
@@ -115,9 +115,16 @@ final class BacklogOutlook {
                 : WholeReplicas.up(Math.max(steady / perReplica, slots / config.maxOngoingRequests()));
     }
 
+    /** In each part, so that a queue which has risen and fallen again does not pass. */
     private boolean isStanding() {
-        return waitingFor > STANDING
-                && Math.abs(ago(0).waiting() - ago(STANDING).waiting()) <= 0.1 * ago(0).waiting();
+        for (int to = 0; to < STANDING && waitingFor > STANDING; to += FEWEST_FOR_RATE) {
+            Sample first = ago(to + FEWEST_FOR_RATE);
+            if (Math.abs(ago(to).waiting() - first.waiting())
+                    > Math.max(1, 0.1 * (ago(to).arrivals() - first.arrivals()))) {
+                return false;
+            }
+        }
+        return waitingFor > STANDING;
     }
 
     /** Per second, over four service times. The two busiest samples count like the third: a single burst is no rate. */

@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The pure parts of a controller, with simulated hosts and platforms. Targets are set by hand. */
+/** The pure parts of a controller, with simulated hosts and platforms. Targets are set by hand, unless a test reports load. */
 final class PooledCluster {
 
     static final long STEP_MICROS = Times.SECOND / 2;
@@ -208,6 +208,7 @@ final class PooledCluster {
 
     private void turn() {
         if (fleet.isComplete()) {
+            targets.keySet().forEach(id -> autoscaler.observeRunning(id, fleet.running(id)));
             autoscaler.decide(now);
             targets.keySet().forEach(id -> fleet.setTarget(id, autoscaler.target(id)));
             scaler.plan(now).forEach(this::send);

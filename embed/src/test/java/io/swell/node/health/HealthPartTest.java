@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Adapter;
 import io.swell.node.management.ManagedNode;
+import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.Term;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpClient;
@@ -52,6 +54,21 @@ class HealthPartTest {
             String why = "503 the replica host of this node has ended; restart the node";
             await(node, "alive", why);
             assertThat(ask(node, "ready")).isEqualTo(why);
+        }
+    }
+
+    @Test
+    void aSealedNodeIsAliveButNotReady() throws Exception {
+        try (ManagedNode node = ManagedNode.start(
+                "akka.cluster.roles = [replica], swell.replica-host { pool = general, node-id = a }")) {
+            await(node, "ready", "200 this node is ready");
+
+            Adapter.toClassic(node.system())
+                    .actorSelection("/system/swell-replica-host")
+                    .tell(new HostCommand.SealHost(new Term(1, 1)), akka.actor.ActorRef.noSender());
+
+            await(node, "ready", "503 this node is empty, and its pool removes it");
+            assertThat(ask(node, "alive")).isEqualTo("200 this node works");
         }
     }
 

@@ -57,6 +57,19 @@ class ColdStartTest {
         assertThat(coldStart.seconds()).isEqualTo(300);
     }
 
+    @Test
+    void theStartOfANodeIsAddedAndNotMeasuredAsThatOfAReplica() {
+        see(1, 2, 0);
+        see(5, 2, 1);
+        see(1, 3, 0);
+        see(1, 3, 1);
+        coldStart.nodeStart(60, true);
+        see(64, 3, 1);
+        see(1, 4, 0);
+
+        assertThat(coldStart.seconds()).isCloseTo(65, offset(0.5));
+    }
+
     private void see(double seconds, int running, int starting) {
         for (double t = 0; t < seconds; t += Intervals.SECONDS) {
             now += Intervals.SECONDS;
