@@ -149,10 +149,35 @@ public final class SimulatedPool {
     }
 
     void ready() {
-        running.add(starting.pollOldest());
+        run(starting.pollOldest());
+    }
+
+    private void run(int replica) {
+        running.add(replica);
         changes++;
         scaler.runningChanged(now);
         assign();
+    }
+
+    /** Adds a replica that was started elsewhere, and returns its number. */
+    int addRunning() {
+        int replica = nextReplica++;
+        run(replica);
+        noteProvisioned();
+        return replica;
+    }
+
+    /** Lets a replica drain that was chosen elsewhere. */
+    void drain(int replica) {
+        stopAssigning(replica);
+        noteProvisioned();
+    }
+
+    private void stopAssigning(int replica) {
+        running.remove(replica);
+        if (running.busy(replica) > 0) {
+            draining++;
+        }
     }
 
     void arrive() {
@@ -193,10 +218,7 @@ public final class SimulatedPool {
 
     private void takeAway(int count) {
         for (int replica : running.leastBusyNewestFirst(count)) {
-            running.remove(replica);
-            if (running.busy(replica) > 0) {
-                draining++;
-            }
+            stopAssigning(replica);
         }
         scaler.runningChanged(now);
     }

@@ -22,6 +22,11 @@ public final class Trace {
         this.startMillis = startMillis;
     }
 
+    /** No requests, for a deployment that is idle beside others. */
+    public static Trace idle() {
+        return of(new NumberColumn(), new NumberColumn());
+    }
+
     /** From two columns of equal length; arrivals must not decrease. */
     public static Trace of(double[] arrivals, double[] services) {
         Builder builder = new Builder();

@@ -1,8 +1,10 @@
 package io.swell.cli.command;
 
+import io.swell.cli.simulate.ClusterPlay;
 import io.swell.cli.simulate.Contenders;
 import io.swell.cli.simulate.Play;
 import io.swell.cli.simulate.page.Page;
+import io.swell.cli.simulate.report.ClusterReport;
 import io.swell.cli.simulate.report.OutcomeJson;
 import io.swell.cli.simulate.report.OutcomeTable;
 import io.swell.cli.simulate.report.Report;
@@ -17,6 +19,7 @@ import io.swell.simulator.Backend;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Trace;
 import io.swell.simulator.peers.Baseline;
+import io.swell.simulator.swell.ClusterOutcome;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
 import java.nio.file.Path;
@@ -95,6 +98,14 @@ final class SimulateCommand extends Subcommand {
     private String coldStart = "";
 
     @Option(
+            names = "--node-start",
+            paramLabel = "TIME",
+            description =
+                    "Play all deployments together on the node pools, whose nodes take so long to join, and show what a month costs. "
+                            + "--trace then takes recordings, or NAME=FILE for each deployment.")
+    private @Nullable String nodeStart;
+
+    @Option(
             names = "--bottleneck",
             paramLabel = "N",
             description = "The handlers share something, such as a database, that works on N requests at a time.")
@@ -156,6 +167,13 @@ final class SimulateCommand extends Subcommand {
     @Override
     public Integer call() {
         Flags flags = new Flags();
+        Optional<Duration> joining = Optional.ofNullable(nodeStart).map(time -> flags.duration("--node-start", time));
+        List<ClusterPlay.Source> sources =
+                traces.stream().map(ClusterPlay.Source::of).toList();
+        if (joining.isPresent()) {
+            traces = sources.stream().map(ClusterPlay.Source::file).toList();
+            refuseFlagsOfOneDeployment(flags);
+        }
         traces.forEach(trace -> flags.input("--trace", trace));
         Optional<ServiceLaw> law =
                 service == null ? Optional.empty() : flags.parsed("--service", service, ServiceLaw::parse);
@@ -178,9 +196,17 @@ final class SimulateCommand extends Subcommand {
         flags.different(namedFiles());
         flags.check();
 
+        SplittableRandom random = new SplittableRandom(number);
+        if (joining.isPresent()) {
+            CheckedFiles.deployments(config, streams().err()).forEach(CheckedFiles::requirePolicy);
+            ClusterPlay cluster =
+                    new ClusterPlay(config, values, joining.get(), streams().err()::println);
+            cluster.read(sources, law, named, random);
+            show(cluster.play(cold, patience, warm, random.nextDouble()));
+            return ExitCode.OK;
+        }
         DeploymentId chosen =
                 CheckedFiles.choose(config, deployment, streams().err()).id();
-        SplittableRandom random = new SplittableRandom(number);
         Contenders contenders = new Contenders(config, chosen, values, patience, random.nextDouble());
         Play.Extras extras = new Play.Extras(bound, sweep, html != null);
         List<Contender> all = contenders.all(policies, others, extras);
@@ -203,6 +229,24 @@ final class SimulateCommand extends Subcommand {
             Page.write(html, report, play.load(), play.timelines());
         }
         return ExitCode.OK;
+    }
+
+    private void refuseFlagsOfOneDeployment(Flags flags) {
+        String rule = "must not stand beside --node-start, which plays all deployments as they are configured";
+        flags.require(deployment == null, "--deployment", rule, "given");
+        flags.require(bottleneck == null, "--bottleneck", rule, "given");
+        flags.require(policies.isEmpty(), "--policy", rule + " (try --set policy=NAME)", "given");
+        flags.require(baselines.isEmpty(), "--baseline", rule, "given");
+        flags.require(html == null, "--html", rule, "given");
+        flags.require(!bound, "--bound", rule, "given");
+        flags.require(!sweep, "--sweep", rule, "given");
+    }
+
+    private void show(ClusterOutcome outcome) {
+        ClusterReport.lines(outcome).forEach(streams().out()::println);
+        if (json != null) {
+            ClusterReport.write(json, outcome);
+        }
     }
 
     private LoadedTrace read(TraceOptions options, SplittableRandom random) {
@@ -228,8 +272,11 @@ final class SimulateCommand extends Subcommand {
     private Map<String, Path> namedFiles() {
         Map<String, Path> files = new LinkedHashMap<>();
         files.put("--config", config);
-        for (int i = 0; i < traces.size(); i++) {
-            files.put(i == 0 ? "--trace" : "--trace, number " + (i + 1), traces.get(i));
+        // Several deployments may have the same load.
+        List<Path> read =
+                nodeStart == null ? traces : traces.stream().distinct().toList();
+        for (int i = 0; i < read.size(); i++) {
+            files.put(i == 0 ? "--trace" : "--trace, number " + (i + 1), read.get(i));
         }
         if (json != null) {
             files.put("--json", json);

@@ -62,7 +62,12 @@ public final class ReplayText {
     }
 
     static List<String> lines(Comparison played) {
-        return table(played, allowsFigures(played) ? Map.of("proposed", played.changed()) : Map.of());
+        List<String> lines =
+                new ArrayList<>(table(played, allowsFigures(played) ? Map.of("proposed", played.changed()) : Map.of()));
+        if (allowsFigures(played) && !played.nodes().isEmpty()) {
+            lines.add(played.nodes());
+        }
+        return lines;
     }
 
     /** The suggestions in a table, and the configuration of the first. */
@@ -83,9 +88,10 @@ public final class ReplayText {
                     rows.isEmpty()
                             ? "None of " + tried + " is clearly better for this load."
                             : "The best of " + tried + " for this load:");
-            advice.suggestions().stream()
-                    .limit(1)
-                    .forEach(best -> best.configuration().lines().forEach(lines::add));
+            advice.suggestions().stream().limit(1).forEach(best -> (best.configuration()
+                                    .stripTrailing() + "\n" + best.nodes())
+                    .lines()
+                    .forEach(lines::add));
         }
         return lines;
     }

@@ -47,6 +47,7 @@ final class RecordingFiles {
 
     private final Map<RecordingHeader, Path> parts = new HashMap<>();
     private final Set<DeploymentId> recorded = new TreeSet<>();
+    private final Set<DeploymentId> requested = new TreeSet<>();
     private long earliestMillis = Long.MAX_VALUE;
 
     /** The latest end mark. */
@@ -96,6 +97,11 @@ final class RecordingFiles {
         }
     }
 
+    /** All deployments that had requests. */
+    Set<DeploymentId> requested() {
+        return requested;
+    }
+
     private void warnOfMissingEnd(Path file, long lastMillis) {
         warnings.accept(file + " has no end mark after " + Instant.ofEpochMilli(lastMillis)
                 + ": it was cut off, or its process was killed or still runs");
@@ -114,6 +120,9 @@ final class RecordingFiles {
         long startMillis = part.startMillis();
         for (LoadRow row : sample.rows()) {
             recorded.add(row.deployment());
+            if (row.arrivals() > 0) {
+                requested.add(row.deployment());
+            }
             if (row.deployment().equals(deployment)) {
                 found.computeIfAbsent(part.process(), process -> new ArrayList<>())
                         .add(new Found(startMillis + sample.fromMillis(), startMillis + sample.toMillis(), row));

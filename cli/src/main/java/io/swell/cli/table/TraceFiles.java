@@ -1,5 +1,6 @@
 package io.swell.cli.table;
 
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.shared.recording.RecordingReader;
@@ -9,8 +10,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.zip.ZipException;
@@ -49,6 +53,27 @@ public final class TraceFiles {
             }
         }
         return recordings.trace(options.service(), limit, random);
+    }
+
+    /** The deployments that have requests in these recordings; empty if a file is none, or is a pipe, which can be read only once. */
+    public static Optional<Set<DeploymentId>> recorded(List<Path> files, Consumer<String> warnings) {
+        RecordingFiles recordings = new RecordingFiles(new DeploymentId("any"), warnings);
+        for (Path file : files) {
+            if (!Files.isRegularFile(file)) {
+                return Optional.empty();
+            }
+            try (InputStream bytes = InputDecoder.open(file)) {
+                if (!RecordingReader.isRecording(bytes)) {
+                    return Optional.empty();
+                }
+                recordings.read(file, bytes);
+            } catch (UncheckedIOException e) {
+                throw unreadable(file, e.getCause());
+            } catch (IOException e) {
+                throw unreadable(file, e);
+            }
+        }
+        return Optional.of(recordings.requested());
     }
 
     private static BadInput unreadable(Path file, @Nullable IOException cause) {

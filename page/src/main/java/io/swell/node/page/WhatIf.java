@@ -112,7 +112,27 @@ final class WhatIf {
                             new RequestLimit(RequestLimit.ofProcess().most() / 4);
                     return new Replayer(remembered.load(limit), present, settings, applied <= remembered.startMillis());
                 }))
-                .thenCombine(bottleneck, Replayer::withBottleneck);
+                .thenCombine(bottleneck, Replayer::withBottleneck)
+                .thenCompose(this::withNodes);
+    }
+
+    private CompletionStage<Replayer> withNodes(Replayer replayer) {
+        if (replayer.nodes().isEmpty()) {
+            return CompletableFuture.completedFuture(replayer);
+        }
+        return controller
+                .status(0)
+                .thenApply(status -> {
+                    int replicas = status.deployments().stream()
+                            .filter(each ->
+                                    each.deployment().equals(replayer.present().id()))
+                            .mapToInt(each -> each.starting() + each.running() + each.draining())
+                            .sum();
+                    return status.nodes()
+                            .map(nodes -> replayer.withNodes(nodes, replicas))
+                            .orElse(replayer);
+                })
+                .exceptionally(failure -> replayer);
     }
 
     private CompletionStage<DeploymentConfig> configuration(DeploymentId deployment) {

@@ -60,14 +60,14 @@ function summary({ present, suggestions, tried }) {
  * @param {(changes: Record<string, string>) => void} chosen
  */
 function list({ present: { configured }, suggestions }, chosen) {
-  const items = suggestions.map(({ changes, estimate }) => {
+  const items = suggestions.map(({ changes, estimate, nodes }) => {
     const cost = estimate.replicaSeconds / configured.replicaSeconds - 1;
     const late = `${percent(estimate.late)} late instead of ${percent(configured.late)}`;
     return h(
       "li",
       {},
       h("button", { onclick: () => chosen(changes) }, changesText(changes)),
-      h("small", {}, `${late}, ${percent(Math.abs(cost))} ${cost > 0 ? "more" : "fewer"} replica-seconds`),
+      h("small", {}, `${late}, ${percent(Math.abs(cost))} ${cost > 0 ? "more" : "fewer"} replica-seconds`, nodes && ". " + nodes),
     );
   });
   return h("ol", {}, ...items);

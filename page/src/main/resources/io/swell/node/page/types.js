@@ -166,7 +166,7 @@
 /**
  * @typedef {object} Advice the result of a search for better settings
  * @property {Played} present
- * @property {{ changes: Record<string, string>, estimate: Run }[]} suggestions best first
+ * @property {{ changes: Record<string, string>, estimate: Run, nodes: string }[]} suggestions best first
  * @property {{ changes: Record<string, string>, replicaSeconds: number, late: number }[]} tried
  */
 
@@ -193,6 +193,7 @@
  * @property {{ level: "good" | "rough" | "none", sentence: string }} trust
  * @property {number[]} at
  * @property {string} configuration
+ * @property {string} nodes whether the change frees nodes; may be empty
  */
 
 /**

@@ -129,6 +129,7 @@ function outcome(played, change) {
   );
   return [
     h("p", { class: "answer" }, ...answer(configured, changed)),
+    ...(played.nodes ? [h("p", {}, played.nodes)] : []),
     table(played, change),
     h("p", { class: "exact" }, trust.sentence),
     h("div", { class: "copy" }, h("code", {}, configuration.trim()), copy),

@@ -112,7 +112,10 @@ public final class Advisor {
                 present,
                 best.stream()
                         .map(each -> new Advice.Suggestion(
-                                each.changes().values(), each.changes().hocon(deployment), each.estimate()))
+                                each.changes().values(),
+                                each.changes().hocon(deployment),
+                                each.estimate(),
+                                replayer.freed(today.estimate(), each.estimate())))
                         .toList(),
                 tried.stream()
                         .map(each -> new Advice.Point(each.changes().values(), each.cost(), each.late()))

@@ -1,6 +1,7 @@
 package io.swell.simulator.replay;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param at when each period of {@link Estimate#replicas} begins, in seconds since 1970
  * @param configuration the change as HOCON
  * @param trust null from nodes of older versions
+ * @param nodes whether the change frees nodes, in a sentence; empty without a node pool, or unless it has fewer replicas
  */
 public record Comparison(
         double seconds,
@@ -23,4 +25,24 @@ public record Comparison(
         Estimate changed,
         List<Long> at,
         String configuration,
-        @Nullable Trust trust) {}
+        @Nullable Trust trust,
+        String nodes) {
+
+    public Comparison {
+        nodes = Objects.requireNonNullElse(nodes, ""); // absent in answers of earlier versions
+    }
+
+    /** Without a node pool. */
+    public Comparison(
+            double seconds,
+            double lateAfter,
+            @Nullable Double ranReplicaSeconds,
+            @Nullable Double ranLate,
+            Estimate configured,
+            Estimate changed,
+            List<Long> at,
+            String configuration,
+            @Nullable Trust trust) {
+        this(seconds, lateAfter, ranReplicaSeconds, ranLate, configured, changed, at, configuration, trust, "");
+    }
+}

@@ -3,6 +3,7 @@ package io.swell.simulator.replay;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
 import io.swell.simulator.swell.SwellPolicy;
@@ -10,6 +11,7 @@ import io.swell.simulator.trace.RealRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param process settings of the controller and of load reports
  * @param isUnchanged whether the deployment is known to have had the present configuration all the time
  * @param bottleneck the deployment's present diagnosis; empty for none
+ * @param nodes empty without a node pool for the deployment
  */
 public record Replayer(
-        PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged, String bottleneck) {
+        PastLoad load,
+        DeploymentConfig present,
+        SwellSettings process,
+        boolean isUnchanged,
+        String bottleneck,
+        Optional<FreedNodes> nodes) {
 
     /** A longer wait counts as late if {@code slo.wait} is not set; about what a person notices. */
     private static final Duration USUAL_WAIT = Duration.ofMillis(500);
@@ -44,12 +52,18 @@ public record Replayer(
 
     /** The same for a deployment with this diagnosis. */
     public Replayer withBottleneck(String diagnosis) {
-        return new Replayer(load, present, process, isUnchanged, diagnosis);
+        return new Replayer(load, present, process, isUnchanged, diagnosis, nodes);
+    }
+
+    /** The same beside the other deployments of a running cluster, in which this one has so many replicas. */
+    public Replayer withNodes(NodesStatus status, int replicas) {
+        return new Replayer(
+                load, present, process, isUnchanged, bottleneck, nodes.map(pool -> pool.now(status, replicas)));
     }
 
     /** For a deployment without a bottleneck. */
     public Replayer(PastLoad load, DeploymentConfig present, SwellSettings process, boolean isUnchanged) {
-        this(load, present, process, isUnchanged, "");
+        this(load, present, process, isUnchanged, "", FreedNodes.of(present, process));
     }
 
     /**
@@ -93,7 +107,13 @@ public record Replayer(
                 configuration,
                 bottleneck.isEmpty()
                         ? Trust.of(load, configured, ranCost, ranLate, isUnchanged)
-                        : Trust.atBottleneck(bottleneck));
+                        : Trust.atBottleneck(bottleneck),
+                freed(configured, changed));
+    }
+
+    String freed(Estimate configured, Estimate changed) {
+        return nodes.map(pool -> pool.sentence(configured, changed, load.periods()))
+                .orElse("");
     }
 
     Duration lateAfter() {

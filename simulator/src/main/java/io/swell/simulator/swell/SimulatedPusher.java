@@ -13,6 +13,9 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.report.DeploymentMeters;
 import io.swell.shared.report.ProcessReports;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * Simulates the load reports of one process to the controller, without losses and delays. {@link ProcessReports} and
@@ -22,8 +25,7 @@ final class SimulatedPusher {
 
     static final ProcessId PROCESS = new ProcessId("simulated:1", 1);
 
-    private final DeploymentId deployment;
-    private final LoadMeter meter;
+    private final Map<DeploymentId, LoadMeter> meters = new HashMap<>();
     /** Each handle notices only its own load, so several of them notice a burst later than one would. */
     private final long smallestEdge;
 
@@ -40,13 +42,17 @@ final class SimulatedPusher {
      */
     SimulatedPusher(
             DeploymentId deployment, LoadMeter meter, int handles, MetricsPusherSettings settings, double phase) {
-        this.deployment = deployment;
-        this.meter = meter;
+        this(Map.of(deployment, meter), handles, settings, phase);
+    }
+
+    /** The same with handles for several deployments. */
+    SimulatedPusher(Map<DeploymentId, LoadMeter> meters, int handles, MetricsPusherSettings settings, double phase) {
+        this.meters.putAll(meters);
         this.smallestEdge = (long) handles * DeploymentMeters.SMALLEST_EDGE;
         this.intervalMicros = settings.interval().toNanos() / 1_000;
         this.phaseMicros = (long) (phase * intervalMicros);
         this.reports = new ProcessReports(PROCESS, settings, phaseMicros * 1_000);
-        reports.register(new HandleId(deployment, 1), meter);
+        meters.forEach((deployment, meter) -> reports.register(new HandleId(deployment, 1), meter));
         schedule(0);
     }
 
@@ -56,7 +62,8 @@ final class SimulatedPusher {
     }
 
     /** A request waits. As in a handle, this makes a report urgent if no replica runs or the load has grown much. */
-    void mustWait(double now, int running) {
+    void mustWait(DeploymentId deployment, double now, int running) {
+        LoadMeter meter = Objects.requireNonNull(meters.get(deployment));
         if (running == 0 || (meter.isPastEdge() && meter.ongoing() > smallestEdge)) {
             long nowNanos = nanos(now);
             if (reports.noteUrgency(deployment, nowNanos)) {

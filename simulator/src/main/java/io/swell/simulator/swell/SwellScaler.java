@@ -93,7 +93,7 @@ final class SwellScaler implements Scaler {
 
     @Override
     public void mustWait(double now) {
-        pusher.mustWait(now, pool.running());
+        pusher.mustWait(id, now, pool.running());
     }
 
     @Override

@@ -38,7 +38,7 @@ class SimulatedPusherTest {
     private void arrive(double now, int requests) {
         for (int i = 0; i < requests; i++) {
             meter.queued(nanos(now));
-            pusher.mustWait(now, 1);
+            pusher.mustWait(DEPLOYMENT, now, 1);
         }
     }
 
@@ -80,7 +80,7 @@ class SimulatedPusherTest {
         arrive(0.9, 16);
         assertThat(pusher.dueAt()).isEqualTo(1.5);
 
-        pusher.mustWait(0.9, 0);
+        pusher.mustWait(DEPLOYMENT, 0.9, 0);
         assertThat(pusher.dueAt()).isEqualTo(0.9);
     }
 

@@ -1,0 +1,123 @@
+package io.swell.cli.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.cli.CommandRun;
+import io.swell.shared.input.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SimulateNodesTest {
+
+    private static final String FILE =
+            """
+            swell.node-pools.general { resources.cpu = 2, max-nodes = 9, spare = 0, keep-empty = 10s, price-per-hour = 0.5 }
+            swell.deployment-defaults {
+              handler = io.swell.node.demo.DemoHandler, resources.cpu = 1, max-ongoing-requests = 4
+              autoscaling { min-replicas = 1, max-replicas = 20, target-ongoing-requests = 2
+                            look-back-period = 5s, upscale-delay = 2s, downscale-delay = 20s }
+            }
+            swell.deployments { web.autoscaling {}, api.autoscaling {} }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aSteadyLoadCostsItsNodesAndAsMuchAsAFixedFleet() throws IOException {
+        JsonNode result = played("--node-start 60s --warm-replicas 3", "web=" + load("web", 600, 5));
+
+        // Three replicas of web and the idle one of api fill two nodes.
+        assertThat(result.at("/month/paid/price").asDouble()).isCloseTo(2 * 0.5 * 730, within(1.0));
+        assertThat(result.at("/month/fixedFleet/price").asDouble()).isCloseTo(2 * 0.5 * 730, within(1.0));
+        assertThat(result.at("/pools/general/deployments/api").asDouble()).isCloseTo(300, within(2.0));
+        assertThat(result.at("/deployments/web/requests").asInt()).isEqualTo(3_000);
+        assertThat(result.at("/deployments/web/late").asDouble()).isZero();
+    }
+
+    @Test
+    void deploymentsWithPeaksAtDifferentTimesShareNodes() throws IOException {
+        String early = "web=" + load("web", 300, 13, 700, 1);
+        JsonNode apart =
+                played("--node-start 5s --warm-replicas 1", early, "api=" + load("api", 600, 1, 300, 13, 100, 1));
+        JsonNode together = played("--node-start 5s --warm-replicas 1", early, "api=" + load("same", 300, 13, 700, 1));
+
+        assertThat(apart.at("/pools/general/peakNodes").asInt())
+                .isLessThan(together.at("/pools/general/peakNodes").asInt());
+        assertThat(together.at("/month/paid/price").asDouble())
+                .isLessThan(0.6 * together.at("/month/fixedFleet/price").asDouble());
+    }
+
+    @Test
+    void requestsWaitForANodeAndItsStartIsPaid() throws IOException {
+        Path step = load("web", 100, 1, 300, 9);
+        JsonNode fast = played("--node-start 2s --warm-replicas 1", "web=" + step);
+        JsonNode slow = played("--node-start 60s --warm-replicas 1", "web=" + step);
+
+        assertThat(fast.at("/deployments/web/waitMax").asDouble()).isLessThan(10);
+        assertThat(slow.at("/deployments/web/waitMax").asDouble()).isGreaterThan(30);
+        assertThat(slow.at("/pools/general/starting").asDouble()).isGreaterThan(2 * 59);
+    }
+
+    @Test
+    void saysWhatAMonthCostsAndThatMaxNodesWasReached() throws IOException {
+        assertThat(simulate(
+                                "--node-start 5s --set swell.node-pools.general.max-nodes=1 --warm-replicas 1",
+                                "web=" + load("web", 100, 5))
+                        .output())
+                .contains("pool general was in trouble: needs ", "but max-nodes is 1")
+                .contains("a month of this load (730 h) costs 365.00; the fixed fleet costs 365.00");
+    }
+
+    @Test
+    void refusesLoadThatCannotBePlayed() throws IOException {
+        Path load = load("web", 10, 1);
+
+        assertThat(simulate("--node-start 5s", load.toString()).refusal()).contains("NAME=FILE with one of api, web");
+        assertThat(simulate("--node-start 5s", "wep=" + load).refusal())
+                .contains("must name one of api, web, was: wep");
+        assertThat(simulate("--node-start 5s --sweep", "web=" + load).refusal())
+                .contains("--sweep must not stand beside");
+        assertThat(simulate("--node-start 2h", "web=" + load).refusal()).contains("start-timeout");
+        assertThat(simulate("--node-start 5s --set resources.cpu=3", "web=" + load)
+                        .refusal())
+                .contains("room for a replica of web");
+    }
+
+    /** Evenly spaced requests of one second; the numbers are pairs of seconds and rate. */
+    private Path load(String name, int... phases) throws IOException {
+        StringBuilder table = new StringBuilder("arrival_s,service_s\n");
+        int began = 0;
+        for (int i = 0; i < phases.length; i += 2) {
+            for (int request = 0; request < phases[i] * phases[i + 1]; request++) {
+                table.append(String.format(Locale.ROOT, "%.4f,1\n", began + (double) request / phases[i + 1]));
+            }
+            began += phases[i];
+        }
+        return Files.writeString(folder.resolve(name + ".csv"), table);
+    }
+
+    private JsonNode played(String flags, String... traces) throws IOException {
+        simulate(flags, traces).output();
+        return Json.MAPPER.readTree(folder.resolve("result.json").toFile());
+    }
+
+    private CommandRun simulate(String flags, String... traces) throws IOException {
+        List<Object> files = new ArrayList<>(List.of(
+                "--config",
+                Files.writeString(folder.resolve("pool.conf"), FILE),
+                "--json",
+                folder.resolve("result.json"),
+                "--trace"));
+        files.addAll(List.of(traces));
+        return CommandRun.of("simulate --cold-start 1s " + flags, files.toArray());
+    }
+}

@@ -1,0 +1,193 @@
+package io.swell.simulator.swell;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.fleet.Packing;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.NodesStatus.Usage;
+import io.swell.simulator.Conditions;
+import io.swell.simulator.Trace;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/**
+ * Plays several deployments together on node pools, with the controller's own autoscaler, fleet and node planner. Requests have
+ * their exact times; the controller acts ten times a second. A node joins after its pool's {@code start-time}.
+ */
+public final class ClusterSimulation {
+
+    /** A deployment and its requests. The cold start, the warm replicas and the SLO are taken from the conditions. */
+    public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {}
+
+    private static final long TURN_MICROS = 100_000;
+    private static final int TURNS_PER_SECOND = 10;
+    private static final int TURNS_PER_STATUS = 100;
+
+    /** Enough for a controller to order the first nodes and fill them. */
+    private static final long WARM_UP_MICROS = 20_000_000;
+
+    /** Requests that have waited so long after the load without any replica, beyond all starts, will never get one. */
+    private static final double PATIENCE_SECONDS = 3_600;
+
+    private final SwellSettings settings;
+    private final List<Load> loads;
+    private final Map<DeploymentId, PlayedDeployment> deployments = new LinkedHashMap<>();
+    private final Map<String, String> troubles = new TreeMap<>();
+    private final SimulatedPusher pusher;
+    private final PlayedController controller;
+    private long turns;
+
+    private ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
+        this.settings = settings;
+        this.loads = loads;
+        Map<DeploymentId, LoadMeter> meters = new LinkedHashMap<>();
+        loads.forEach(load -> meters.put(load.deployment().id(), new LoadMeter(0)));
+        this.pusher = new SimulatedPusher(meters, 1, settings.metricsPusher(), phase);
+        for (Load load : loads) {
+            DeploymentId id = load.deployment().id();
+            deployments.put(id, new PlayedDeployment(load, requireNonNull(meters.get(id)), pusher));
+        }
+        this.controller = new PlayedController(settings, deployments, warmPlatform(), false);
+        controller.autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
+        controller.autoscaler.wallTime(
+                loads.stream()
+                        .mapToLong(load -> load.trace().startMillis())
+                        .max()
+                        .orElse(0),
+                0);
+    }
+
+    /**
+     * Runs it. The same arguments always give the same result.
+     *
+     * @param settings with a node pool at least; its deployments are ignored
+     * @param loads with a request at least
+     * @param phase of the load reports, as a share of their interval
+     * @throws BadInput if the requests of a deployment never get a replica
+     */
+    public static ClusterOutcome run(SwellSettings settings, List<Load> loads, double phase) {
+        return new ClusterSimulation(settings, loads, phase).play();
+    }
+
+    /** An earlier controller places the warm replicas, so that the one that is played learns nothing from starts without delay. */
+    private PlayedController.Platform warmPlatform() {
+        PlayedController.Platform platform = new PlayedController.Platform();
+        PlayedController earlier = new PlayedController(settings, deployments, platform, true);
+        deployments.forEach((id, played) -> earlier.autoscaler.order(
+                id,
+                new ScalingOrder(
+                        ScalingOrder.Kind.SCALE,
+                        played.conditions.bounded(played.conditions.warmReplicas()),
+                        ScalingOrder.UNLIMITED),
+                0));
+        for (long now = 0; now < WARM_UP_MICROS; now += TURN_MICROS) {
+            earlier.turn(now);
+        }
+        return platform;
+    }
+
+    private ClusterOutcome play() {
+        List<Load> requested =
+                loads.stream().filter(load -> load.trace().size() > 0).toList();
+        double end = requested.stream()
+                .map(Load::trace)
+                .mapToDouble(trace -> Math.max(trace.horizon(), trace.arrival(trace.size() - 1)))
+                .max()
+                .orElseThrow();
+        double packed = 0;
+        while (seconds() <= end || controller.status().isEmpty()) {
+            turn();
+            packed += turns % TURNS_PER_SECOND == 0
+                    ? packedTargets(settings.nodePools().get(0))
+                    : 0;
+        }
+        Map<String, Usage> pools = new TreeMap<>();
+        controller.status().orElseThrow().pools().forEach(pool -> pools.put(pool.name(), pool.usage()));
+        finishRequests();
+        return new ClusterOutcome(
+                end,
+                requested.stream()
+                        .map(load -> load.deployment().id())
+                        .map(id -> requireNonNull(deployments.get(id)).requests.outcome(id.name()))
+                        .toList(),
+                pools,
+                pools.size() == 1 ? OptionalDouble.of(packed) : OptionalDouble.empty(),
+                troubles);
+    }
+
+    private void turn() {
+        double now = seconds();
+        deployments.values().forEach(each -> each.requests.playUntil(now));
+        if (pusher.dueAt() <= now) {
+            pusher.push(now, controller.autoscaler.load());
+        }
+        controller.turn(turns * TURN_MICROS);
+        if (turns++ % TURNS_PER_STATUS == 0) {
+            controller.status().ifPresent(status -> status.pools().stream()
+                    .filter(pool -> !pool.troubles().isEmpty())
+                    .forEach(pool ->
+                            troubles.putIfAbsent(pool.name(), pool.troubles().get(0))));
+        }
+    }
+
+    private double seconds() {
+        return (double) turns / TURNS_PER_SECOND;
+    }
+
+    /** The resource of which the targets need most decides. */
+    private double packedTargets(NodePoolConfig pool) {
+        double nodes = pool.minNodes();
+        for (Map.Entry<String, Double> offered : pool.resources().amounts().entrySet()) {
+            double needed = 0;
+            for (PlayedDeployment each : deployments.values()) {
+                needed += controller.autoscaler.target(each.config.id())
+                        * each.config.resources().amounts().getOrDefault(offered.getKey(), 0.0);
+            }
+            nodes = needed > 0 ? Math.max(nodes, Math.ceil(needed / offered.getValue() - 1e-9)) : nodes;
+        }
+        return nodes;
+    }
+
+    private void finishRequests() {
+        double longestStarts = loads.stream()
+                        .mapToDouble(load -> load.conditions().coldStartSeconds())
+                        .max()
+                        .orElse(0)
+                + settings.nodePools().stream()
+                        .mapToDouble(pool -> pool.startTime().toSeconds())
+                        .max()
+                        .orElse(0);
+        double servedAt = seconds();
+        while (!deployments.values().stream().allMatch(each -> each.requests.isDone())) {
+            turn();
+            if (deployments.values().stream()
+                    .anyMatch(each -> !each.requests.isDone() && each.requests.running() > 0)) {
+                servedAt = seconds();
+            } else if (seconds() - servedAt > PATIENCE_SECONDS + longestStarts) {
+                refuseIfRequestsWait();
+            }
+        }
+    }
+
+    private void refuseIfRequestsWait() {
+        for (PlayedDeployment each : deployments.values()) {
+            if (each.requests.queued() > 0) {
+                throw BadInput.of(
+                        "swell.node-pools",
+                        "must have room for a replica of " + each.config.id() + ", whose requests never got one",
+                        troubles.isEmpty()
+                                ? "no node for " + Packing.words(each.config.resources())
+                                : String.join("; ", troubles.values()));
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.swell.simulator.swell;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.nodes.NodeCommand;
+import io.swell.controller.nodes.NodeScaler;
+import io.swell.controller.nodes.ProviderAnswer;
+import io.swell.provider.NodeListing;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.NodesStatus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** The pure parts of a controller, connected as in its control loop, with providers that never fail and remove a node at once. */
+final class PlayedController {
+
+    private static final long OFFER_MICROS = 5_000_000;
+
+    /** What outlasts a controller. */
+    static final class Platform {
+        final Map<ProcessId, PlayedNode> nodes = new LinkedHashMap<>();
+        final SplittableRandom random = new SplittableRandom(0);
+        int nodesOrdered;
+        int replicasNamed;
+    }
+
+    final Autoscaler autoscaler;
+
+    private final Map<DeploymentId, PlayedDeployment> deployments;
+    private final Map<String, NodePoolConfig> pools = new HashMap<>();
+    private final Platform platform;
+    private final boolean startsAtOnce;
+    private final ReplicaFleet fleet;
+    private final NodeScaler scaler;
+    private long offerMicros;
+
+    /**
+     * Begins at time 0, with the nodes and replicas of the platform.
+     *
+     * @param startsAtOnce whether nodes and replicas take no time to start
+     */
+    PlayedController(
+            SwellSettings settings,
+            Map<DeploymentId, PlayedDeployment> deployments,
+            Platform platform,
+            boolean startsAtOnce) {
+        this.deployments = deployments;
+        this.platform = platform;
+        this.startsAtOnce = startsAtOnce;
+        settings.nodePools().forEach(pool -> pools.put(pool.name(), pool));
+        DeployedSpecs specs = new DeployedSpecs(
+                deployments.values().stream().map(each -> each.config).toList(), List.of(), Map.of());
+        this.autoscaler = new Autoscaler(settings.controller(), () -> 0);
+        this.fleet = new ReplicaFleet(
+                settings.controller(), Duration.ZERO, () -> "r" + ++platform.replicasNamed, platform.random, 0);
+        this.scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, 0);
+        deployments.forEach((id, played) -> {
+            autoscaler.deploy(id, played.config.autoscaling(), played.config.maxOngoingRequests(), 0);
+            autoscaler.adopt(id, played.requests.running());
+            autoscaler.observeRunning(id, played.requests.running());
+            fleet.deploy(id, specs.template(played.config));
+        });
+        fleet.hostsExpected(Set.copyOf(platform.nodes.keySet()));
+        platform.nodes.values().forEach(PlayedNode::reportSoon);
+    }
+
+    /** Takes in what the nodes report, decides, and has the orders carried out. */
+    void turn(long now) {
+        for (PlayedNode node : platform.nodes.values()) {
+            if (now >= node.joinsMicros) {
+                node.advance(now).ifPresent(report -> fleet.hostReported(report, now));
+            }
+        }
+        fleet.takeRoutingChanges().forEach(id -> autoscaler.observeRunning(id, fleet.running(id)));
+        if (now >= offerMicros) { // the controller's node reads the backlogs, so a pool may be empty
+            offerMicros = now + OFFER_MICROS;
+            deployments.keySet().forEach(id -> scaler.offered(id, SimulatedPusher.PROCESS.address(), now));
+        }
+        if (fleet.isComplete()) {
+            autoscaler.decide(now);
+            deployments.keySet().forEach(id -> fleet.setTarget(id, autoscaler.target(id)));
+            scaler.plan(now).forEach(command -> carryOut(command, now));
+        }
+        fleet.plan(now).forEach(order -> carryOut(order, now));
+        fleet.takeQuestions().forEach(question -> node(question.host()).ifPresent(PlayedNode::reportSoon));
+        fleet.takeColdStarts();
+    }
+
+    /** Empty before the first plan. */
+    Optional<NodesStatus> status() {
+        return scaler.planner().status();
+    }
+
+    private Optional<PlayedNode> node(ProcessId process) {
+        return Optional.ofNullable(platform.nodes.get(process));
+    }
+
+    private void carryOut(ReplicaOperation order, long now) {
+        PlayedDeployment deployment =
+                requireNonNull(deployments.get(order.replica().deployment()));
+        node(order.host())
+                .ifPresent(node -> node.obey(order, deployment, after(now, deployment.conditions.coldStart())));
+    }
+
+    private void carryOut(NodeCommand command, long now) {
+        if (command instanceof NodeCommand.Seal seal) {
+            node(seal.host()).ifPresent(PlayedNode::seal);
+        } else if (command instanceof NodeCommand.Call call) {
+            NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
+            for (int count = nodesOf(pool).size(); count < call.growTo().orElse(0); count++) {
+                PlayedNode node = new PlayedNode(pool, ++platform.nodesOrdered, after(now, pool.startTime()));
+                platform.nodes.put(node.process, node);
+            }
+            for (PlayedNode node : nodesOf(pool)) {
+                if (call.remove().contains(node.id)) {
+                    platform.nodes.remove(node.process);
+                    fleet.hostGone(node.process, now);
+                }
+            }
+            scaler.answered(new ProviderAnswer(pool.name(), listing(pool, now)), now);
+        }
+    }
+
+    private NodeListing listing(NodePoolConfig pool, long now) {
+        List<NodeListing.Node> listed = nodesOf(pool).stream()
+                .map(node -> new NodeListing.Node(
+                        node.id, now >= node.joinsMicros ? NodeListing.State.RUNNING : NodeListing.State.STARTING))
+                .toList();
+        return new NodeListing(listed.size(), listed, "", "");
+    }
+
+    private List<PlayedNode> nodesOf(NodePoolConfig pool) {
+        return platform.nodes.values().stream()
+                .filter(node -> node.pool.name().equals(pool.name()))
+                .toList();
+    }
+
+    private long after(long now, Duration start) {
+        return startsAtOnce ? Long.MIN_VALUE : now + start.toNanos() / 1_000;
+    }
+}
