@@ -95,6 +95,7 @@ public final class BenchMain {
         benches.put("reaction", new Reaction());
         benches.put("fleet", new Fleet());
         benches.put("calls", new Calls());
+        benches.put("batches", new Batches());
         benches.put("kills", TroubledCalls.KILLS);
         benches.put("failures", TroubledCalls.FAILURES);
         benches.put("overload", TroubledCalls.OVERLOAD);

@@ -66,7 +66,7 @@ final class CallNodes implements AutoCloseable {
     /**
      * Calls for some time.
      *
-     * @param kind {@code swell}, {@code behavior}, {@code ask} or {@code entity}
+     * @param kind such as {@code swell}, {@code service} or {@code ask}
      * @param to {@code caller} for calls within its JVM, or {@code peer}
      */
     Cost cost(String kind, String to, int inFlight, Duration length) {

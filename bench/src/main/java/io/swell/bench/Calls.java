@@ -22,6 +22,7 @@ final class Calls implements Bench {
     private static final Duration STEP = Duration.ofMillis(500);
     private static final double MOST_TIMES_ASK = 3;
     private static final double MOST_TIMES_ASK_ALONE = 2.5;
+    private static final double MOST_TIMES_HANDLE = 1.2;
     private static final double MOST_TIMES_OTHER_VERSION = 1.1;
 
     /** Calls of one kind, measured in each round. */
@@ -44,12 +45,12 @@ final class Calls implements Bench {
     }
 
     /** Calls of all kinds to the same node, with as many in flight. */
-    private record Group(Kind swell, Kind behavior, Kind ask, Kind entity, @Nullable Kind otherVersion) {
+    private record Group(Kind swell, Kind service, Kind behavior, Kind ask, Kind entity, @Nullable Kind otherVersion) {
 
         List<Kind> kinds() {
             return otherVersion == null
-                    ? List.of(swell, behavior, ask, entity)
-                    : List.of(swell, behavior, ask, entity, otherVersion);
+                    ? List.of(swell, service, behavior, ask, entity)
+                    : List.of(swell, service, behavior, ask, entity, otherVersion);
         }
     }
 
@@ -69,6 +70,7 @@ final class Calls implements Bench {
                 for (int inFlight : List.of(64, 1)) {
                     groups.add(new Group(
                             new Kind("call", nodes, "swell", to, inFlight),
+                            new Kind("call of a service", nodes, "service", to, inFlight),
                             new Kind("call of a behavior", nodes, "behavior", to, inFlight),
                             new Kind("ask of an actor", nodes, "ask", to, inFlight),
                             new Kind("ask of a sharded entity", nodes, "entity", to, inFlight),
@@ -119,6 +121,8 @@ final class Calls implements Bench {
                 figures.put("callsPerSecond", kind.perSecond().median());
                 figures.put("timesAsk", timesAsk.median());
             }
+            report.must(Must.atMost("call of a service " + where, "times a handle's", MOST_TIMES_HANDLE,
+                    group.service().micros().dividedBy(group.swell().micros()).median()));
             if (isLocal) {
                 report.must(Must.atMost(
                         "call " + where,

@@ -123,6 +123,12 @@ public final class ControlLoop {
                 channel.send(
                         new HostCommand.StartReplica(state.term(), start.replica(), DeployedSpecs.spec(config)), host);
             }
+        } else if (operation instanceof ReplicaOperation.Reconfigure order) {
+            DeploymentConfig config = state.specs().config(order.replica().deployment());
+            if (config != null) {
+                String version = DeployedSpecs.spec(config).version();
+                channel.send(new HostCommand.ReconfigureReplica(state.term(), order.replica(), version, config.handlerConfig()), host);
+            }
         } else if (operation instanceof ReplicaOperation.Drain drain) {
             channel.send(new HostCommand.DrainReplica(state.term(), drain.replica(), drain.withoutDeadline()), host);
         } else if (operation instanceof ReplicaOperation.Stop stop) {

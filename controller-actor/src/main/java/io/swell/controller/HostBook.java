@@ -102,6 +102,6 @@ public final class HostBook {
                         path -> known.computeIfAbsent(path, first -> new Parent(++lastParent, first))),
                 replica.requestsAtRisk(),
                 replica.blockedMillis(),
-                replica.cycle());
+                replica.cycle(), replica.reconfigurable());
     }
 }

@@ -60,7 +60,7 @@ final class ReplicaMessages implements ReplicaSender {
         try {
             Payload payload = Payload.of(call.content());
             if (replica.path().address().hasLocalScope()) {
-                format.prove(call.content());
+                payload = format.local(call.content());
             } else {
                 payload = payload.encode(serialization);
                 Optional<String> tooLarge = channel.whyTooLarge("request", payload);

@@ -1,5 +1,6 @@
 package io.swell.replica;
 
+import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -12,8 +13,13 @@ public interface ReplicaContext {
 
     ReplicaId replica();
 
-    /** The deployment's {@code handler-config}; empty if it has none. */
+    /** The deployment's {@code handler-config}; empty if it has none. It changes after a handler has been {@linkplain Reconfigurable reconfigured}. */
     Config config();
+
+    /** The deployment's {@code batch} settings, for a {@link Batcher}. */
+    default BatchConfig batch() {
+        return BatchConfig.DEFAULT;
+    }
 
     ActorSystem<?> system();
 

@@ -1,5 +1,8 @@
 package io.swell.testkit;
 
+import io.swell.shared.protocol.payload.PayloadFormat;
+import java.util.ArrayList;
+import java.util.List;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -15,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster of one node, on free ports of the loopback address, with the deployments of the program's own configuration.
- * Closing it does not end the JVM.
+ * A cluster of one or two nodes, on free ports of the loopback address, with the deployments of the program's own configuration.
+ * Requests and responses arrive as copies, encoded as between processes. Closing it does not end the JVM.
  *
  * <pre>{@code
  * try (SwellTestKit kit = SwellTestKit.start(node -> node.handler("lookup", replica -> new Lookup(pages)))) {
@@ -34,6 +37,8 @@ public final class SwellTestKit implements AutoCloseable {
               cluster {
                 seed-nodes = []
                 roles = [controller, handle, replica]
+                # A test that pauses, as in a debugger, loses no node.
+                failure-detector.acceptable-heartbeat-pause = 1h
                 # A single node need not wait for others.
                 gossip-interval = 100ms
                 leader-actions-interval = 100ms
@@ -50,23 +55,44 @@ public final class SwellTestKit implements AutoCloseable {
             }
             """);
 
+    private static final String CALLER =
+            """
+            akka.cluster { roles = [handle], seed-nodes = ["%s"], seed-node-timeout = 1s }
+            swell { cluster.join-itself = false, management.enabled = false }
+            """;
+
     /** In place of {@code auto}, with which it would depend on the machine how many replicas run. */
     private static final Map<String, Object> PLENTY =
             Map.of("swell.replica-host.resources.cpu", 10_000, "swell.replica-host.resources.memory", "1TiB");
 
-    private final ActorSystem<Void> system;
+    /** The node with the replicas comes first, and the one that the test calls from last. */
+    private final List<ActorSystem<Void>> systems = new ArrayList<>();
+
+    private final Swell replicaNode;
     private final Swell swell;
 
-    private SwellTestKit(Config config, Consumer<NodeBuilder> handlers) {
-        this.system = ActorSystem.create(Behaviors.empty(), "swell-test", config);
+    private SwellTestKit(Config config, Consumer<NodeBuilder> handlers, boolean hasTwoNodes) {
         try {
-            NodeBuilder node = Swell.node(system);
+            NodeBuilder node = newNode(config);
             handlers.accept(node);
-            this.swell = node.start();
+            this.replicaNode = node.start();
+            this.swell = hasTwoNodes ? newNode(ofCaller(config)).start() : replicaNode;
         } catch (RuntimeException e) {
             close();
             throw e;
         }
+    }
+
+    private NodeBuilder newNode(Config config) {
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "swell-test", config);
+        systems.add(system);
+        PayloadFormat.get(system).copyLocalValues();
+        return Swell.node(system);
+    }
+
+    private Config ofCaller(Config config) {
+        return ConfigFactory.parseString(CALLER.formatted(systems.get(0).address()))
+                .withFallback(config);
     }
 
     /** Starts a node with the {@code application.conf} of the class path. */
@@ -82,12 +108,27 @@ public final class SwellTestKit implements AutoCloseable {
      * @param handlers registers handlers that are created in code
      */
     public static SwellTestKit start(Config config, Consumer<NodeBuilder> handlers) {
-        return new SwellTestKit(
-                withPlenty(TEST.withFallback(config.withoutPath("akka.actor.provider"))
+        return new SwellTestKit(forTest(config), handlers, false);
+    }
+
+    /** Starts two nodes with the {@code application.conf} of the class path. */
+    public static SwellTestKit startTwoNodes(Consumer<NodeBuilder> handlers) {
+        return startTwoNodes(ConfigFactory.load(), handlers);
+    }
+
+    /**
+     * As {@link #start(Config, Consumer)}, but the test calls from a second node, which has none of the handlers. So a class that only
+     * a handler knows fails as it would between two processes.
+     */
+    public static SwellTestKit startTwoNodes(Config config, Consumer<NodeBuilder> handlers) {
+        return new SwellTestKit(forTest(config), handlers, true);
+    }
+
+    private static Config forTest(Config config) {
+        return withPlenty(TEST.withFallback(config.withoutPath("akka.actor.provider"))
                         .withFallback(ConfigFactory.parseResources("swell-node.conf"))
                         .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                        .resolve()),
-                handlers);
+                        .resolve());
     }
 
     private static Config withPlenty(Config config) {
@@ -101,12 +142,19 @@ public final class SwellTestKit implements AutoCloseable {
         return result;
     }
 
+    /** The system of {@link #swell}. */
     public ActorSystem<Void> system() {
-        return system;
+        return systems.get(systems.size() - 1);
     }
 
+    /** The node that the test calls from. */
     public Swell swell() {
         return swell;
+    }
+
+    /** The node that runs the replicas; the same as {@link #swell} if there is only one. */
+    public Swell replicaNode() {
+        return replicaNode;
     }
 
     /** As {@link Swell#handle}. */
@@ -123,11 +171,11 @@ public final class SwellTestKit implements AutoCloseable {
     @Override
     public void close() {
         // Akka's cluster still begins a coordinated shutdown, and warns of each task whose actor has already stopped.
-        Adapter.toClassic(system).eventStream().setLogLevel(Logging.ErrorLevel());
-        system.terminate();
-        system.getWhenTerminated()
+        systems.forEach(system -> Adapter.toClassic(system).eventStream().setLogLevel(Logging.ErrorLevel()));
+        systems.forEach(ActorSystem::terminate);
+        systems.forEach(system -> system.getWhenTerminated()
                 .toCompletableFuture()
                 .orTimeout(30, TimeUnit.SECONDS)
-                .join();
+                .join());
     }
 }

@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has two deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out
+ * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities and services. They are left out
  * in a JVM with another version of Swell, whose class path may not contain them.
  */
 public final class CallNode {
@@ -70,9 +70,12 @@ public final class CallNode {
     private CallNode(int port, int callerPort, int peerPort, boolean hasEntities) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
-        ActorSystem<Void> system = NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION));
+        ActorSystem<Void> system = NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION + (hasEntities ? BenchServices.CONFIGURATION : "")));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
+        if (hasEntities) {
+ BenchServices.start(Swell.get(system), node, callable);
+}
         ActorRef<Ask> unused = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -111,7 +112,7 @@ public final class DeployedSpecs {
     /** The same object for all deployments with equal replicas, since most of ten thousand are equal. */
     public ReplicaTemplate template(DeploymentConfig config) {
         return templates.computeIfAbsent(
-                new ReplicaTemplate(version(config), config.resources(), config.gracefulShutdownTimeout()),
+                new ReplicaTemplate(version(config), config.resources(), config.gracefulShutdownTimeout(), version(config, "")),
                 first -> first);
     }
 
@@ -123,7 +124,7 @@ public final class DeployedSpecs {
                 config.maxOngoingRequests(),
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L),
-                config.resources().amounts().getOrDefault("cpu", 0.0));
+                config.resources().amounts().getOrDefault("cpu", 0.0), batch(config));
     }
 
     /** The same object for all deployments with equal limits. */
@@ -142,13 +143,22 @@ public final class DeployedSpecs {
      * are not part of it: running replicas need not be replaced when they change.
      */
     private static String version(DeploymentConfig config) {
+        return version(config, config.handlerConfig());
+    }
+
+    /** Empty for the default, so that versions stay those that older controllers compute. */
+    private static Optional<BatchConfig> batch(DeploymentConfig config) {
+        return Optional.of(config.routing().batch()).filter(it -> !it.equals(BatchConfig.DEFAULT));
+    }
+
+    private static String version(DeploymentConfig config, String handlerConfig) {
         String identity = String.join(
                 "\n",
                 config.handler(),
-                config.handlerConfig(),
+                handlerConfig,
                 Integer.toString(config.maxOngoingRequests()),
                 new java.util.TreeMap<>(config.resources().amounts()).toString(),
-                config.gracefulShutdownTimeout().toString());
+                config.gracefulShutdownTimeout() + batch(config).map(it -> "\n" + it.maxSize().orElse(0) + " " + it.maxWait()).orElse(""));
         return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

@@ -83,6 +83,7 @@ final class DeploymentReconciler {
     void endUnwanted(DeploymentState deployment, long now) {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
         endOverdue(deployment, now);
+        deployment.reconfiguration().observe(deployment, now);
         if (!hosts.wasComplete()) {
             return;
         }

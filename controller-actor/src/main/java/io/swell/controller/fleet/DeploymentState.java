@@ -29,6 +29,7 @@ final class DeploymentState {
     private final Attention attention;
     private final StartBackoff backoff;
     private final Hang hang = new Hang();
+    private final Reconfiguration reconfiguration = new Reconfiguration();
     private final List<Replica> replicas = new ArrayList<>(1);
     private @Nullable ReplicaTemplate wanted;
     /** Templates of other versions that replicas may have; usually none. */
@@ -77,12 +78,17 @@ final class DeploymentState {
         return hang;
     }
 
+    Reconfiguration reconfiguration() {
+        return reconfiguration;
+    }
+
     void deploy(ReplicaTemplate template) {
         if (template.equals(wanted)) {
             return;
         }
         older = templates().filter(known -> isInUse(known.version())).toList();
         wanted = template;
+        reconfiguration.restart();
         endTrial();
         replicas.forEach(replica -> replica.hold(templateOf(replica.version()).resources()));
         attention.touchUnplaced(); // they may hold less now
@@ -107,6 +113,9 @@ final class DeploymentState {
     /** Replicas of the version on trial are outdated from now on, unless it was deployed. */
     void endTrial() {
         if (tried != null) {
+            if (!tried.equals(wanted)) {
+                reconfiguration.reject(tried.version());
+            }
             older = templates().filter(known -> !known.equals(wanted)).toList();
             tried = null;
             triedReplicas = 0;
@@ -197,10 +206,10 @@ final class DeploymentState {
         return new ReplicaTemplate(version, size, UNKNOWN_GRACE);
     }
 
-    /** Whether it has the present version and no problem. */
+    /** Whether it has the present version, or is about to get it, and no problem. */
     boolean isCurrent(Replica replica) {
         return wanted != null
-                && wanted.version().equals(replica.version())
+                && (wanted.version().equals(replica.version()) || reconfiguration.awaits(replica, this))
                 && replica.flaw().isEmpty();
     }
 

@@ -76,6 +76,7 @@ public record HostChanges(
      * @param requestsAtRisk requests in progress that a drain might not let finish; empty if its host does not count them
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
+     * @param isReconfigurable whether it can take another {@code handler-config}
      */
     public record ObservedReplica(
             ReplicaId replica,
@@ -85,5 +86,11 @@ public record HostChanges(
             @Nullable ReplicaPlace place,
             OptionalInt requestsAtRisk,
             long blockedMillis,
-            String cycle) {}
+            String cycle, boolean isReconfigurable) {
+
+        /** A replica that cannot be reconfigured. */
+        public ObservedReplica(ReplicaId replica, String version, ReplicaPhase phase, String detail, @Nullable ReplicaPlace place, OptionalInt requestsAtRisk, long blockedMillis, String cycle) {
+            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false);
+        }
+    }
 }

@@ -53,6 +53,10 @@ final class Observations {
         }
         replica.setBlockedMillis(observed.blockedMillis());
         replica.setCycle(observed.cycle());
+        if (replica.setConfiguration(observed.version(), observed.isReconfigurable())) {
+            attention.touch(deployment.id());
+            attention.routingChanged(deployment.id());
+        }
         if (replica.shownIn(sequence, observed.place()) && replica.isRunning()) {
             attention.routingChanged(deployment.id());
         }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the due orders of one plan: first all starts, then drains, then stops. Orders to hosts that cannot be
+ * Collects the due orders of one plan: first all starts and reconfigurations, then drains, then stops. Orders to hosts that cannot be
  * reached wait.
  */
 final class OrderBook {
@@ -37,7 +37,8 @@ final class OrderBook {
             }
             next = Math.min(next, nextPlanAt(replica));
         }
-        return next;
+        deployment.reconfiguration().order(deployment, now, orderTimeoutMicros).ifPresent(starts::add);
+        return Math.min(next, deployment.reconfiguration().dueMicros());
     }
 
     List<ReplicaOperation> all() {

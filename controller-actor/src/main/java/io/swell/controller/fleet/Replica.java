@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
 
     private final ReplicaId id;
-    private final String version;
+    private String version;
     private final Host host;
     private final long number;
     private final long knownSinceMicros;
@@ -27,6 +27,7 @@ final class Replica {
     private long blockedMillis;
     private String cycle = "";
     private String flaw = "";
+    private boolean isReconfigurable;
     private @Nullable ReplicaPlace place;
 
     /** @param number grows with every replica: a higher one is newer */
@@ -45,6 +46,21 @@ final class Replica {
 
     String version() {
         return version;
+    }
+
+    /** Notes what its host reports about its configuration, and returns whether that changed. */
+    boolean setConfiguration(String reported, boolean canTakeAnother) {
+        boolean isNews = isReconfigurable != canTakeAnother;
+        if ((isReconfigurable || canTakeAnother) && !version.equals(reported)) {
+            version = reported;
+            isNews = true;
+        }
+        isReconfigurable = canTakeAnother;
+        return isNews;
+    }
+
+    boolean isReconfigurable() {
+        return isReconfigurable;
     }
 
     Host host() {

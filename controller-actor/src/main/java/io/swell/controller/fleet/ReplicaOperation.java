@@ -22,6 +22,9 @@ public sealed interface ReplicaOperation {
         }
     }
 
+    /** Take the {@code handler-config} of this template. */
+    record Reconfigure(ReplicaId replica, ProcessId host, ReplicaTemplate template) implements ReplicaOperation {}
+
     /** End it now, with its running requests; also removes a replica that failed or has drained. */
     record Stop(ReplicaId replica, ProcessId host, String reason) implements ReplicaOperation {}
 }

@@ -9,8 +9,9 @@ import java.time.Duration;
  * @param version equal for equal code and configuration; a replica of another version is out of date
  * @param resources of its host that each replica uses, until the host no longer reports it
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
+ * @param code equal for versions that differ only in their {@code handler-config}
  */
-public record ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout) {
+public record ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code) {
 
     public ReplicaTemplate {
         if (version.isBlank()) {
@@ -20,5 +21,10 @@ public record ReplicaTemplate(String version, ResourceAmounts resources, Duratio
             throw new IllegalArgumentException(
                     "graceful-shutdown-timeout must not be negative, was: " + gracefulShutdownTimeout);
         }
+    }
+
+    /** A template that shares its code with no other version. */
+    public ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout) {
+        this(version, resources, gracefulShutdownTimeout, version);
     }
 }

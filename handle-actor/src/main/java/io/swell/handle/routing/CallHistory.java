@@ -22,6 +22,7 @@ public final class CallHistory {
         OVERTAKEN
     }
 
+    private final FillingBatch batch = new FillingBatch();
     private final RetryBudget budget = new RetryBudget();
     private final ResponseTimes times = new ResponseTimes();
     private final Overload overload = new Overload(times);
@@ -29,6 +30,10 @@ public final class CallHistory {
     private List<ReplicaLoad> described = List.of();
     private volatile long reviewedSecond = Long.MIN_VALUE;
     private volatile boolean hasOutliers;
+
+    FillingBatch batch() {
+        return batch;
+    }
 
     RetryBudget budget() {
         return budget;

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.shared.config.BatchConfig;
 import io.swell.handle.routing.RunningReplicas.Tried;
 import java.util.Comparator;
 import java.util.List;
@@ -110,6 +111,18 @@ final class ReplicaPicker {
     }
 
     private @Nullable ReplicaLoad reserve(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> fits) {
-        return PowerOfTwoChoices.reserve(replicas, max, fits, random);
+        BatchConfig batch = running.limits().routing().batch();
+        if (batch.maxSize().isEmpty()) {
+            return PowerOfTwoChoices.reserve(replicas, max, fits, random);
+        }
+        FillingBatch filling = running.history().batch();
+        ReplicaLoad chosen = filling.join(max, replica -> replicas.contains(replica) && fits.test(replica), nowNanos);
+        if (chosen == null) {
+            chosen = PowerOfTwoChoices.reserve(replicas, max, fits, random);
+            if (chosen != null) {
+                filling.begin(chosen, batch.maxSize().get(), nowNanos + batch.maxWait().toNanos());
+            }
+        }
+        return chosen;
     }
 }

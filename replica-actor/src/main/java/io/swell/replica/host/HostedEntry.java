@@ -28,6 +28,8 @@ public final class HostedEntry {
     private String detail = "";
     private long blockedMillis;
     private String cycle = "";
+    private String version;
+    private boolean isReconfigurable;
     private boolean stopping;
     private boolean withoutDeadline;
     private boolean living = true;
@@ -35,6 +37,7 @@ public final class HostedEntry {
     HostedEntry(ReplicaId replica, ReplicaSpec spec, ActorRef<ReplicaCommand> ref, RequestGauge gauge) {
         this.replica = replica;
         this.spec = spec;
+        this.version = spec.version();
         this.ref = ref;
         this.gauge = gauge;
     }
@@ -152,6 +155,11 @@ public final class HostedEntry {
         cycle = ShortText.of(deployments, LONGEST_CYCLE);
     }
 
+    void configured(String present, boolean canTakeAnother) {
+        version = present;
+        isReconfigurable = canTakeAnother;
+    }
+
     void ended() {
         living = false;
     }
@@ -169,6 +177,6 @@ public final class HostedEntry {
 
     HostedReplica toReport() {
         return new HostedReplica(
-                replica, spec.version(), phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle);
+                replica, version, phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle, isReconfigurable);
     }
 }

@@ -1,5 +1,6 @@
 package io.swell.replica.host;
 
+import io.swell.shared.protocol.HostCommand.ReconfigureReplica;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -149,11 +150,13 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(StartReplica.class, order -> accepts(order.term(), order), this::onStart)
                 .onMessage(DrainReplica.class, order -> accepts(order.term(), order), this::onDrain)
                 .onMessage(StopReplica.class, order -> accepts(order.term(), order), this::onStop)
+                .onMessage(ReconfigureReplica.class, order -> accepts(order.term(), order), this::onReconfigure)
                 .onMessage(SealHost.class, order -> accepts(order.term(), order), order -> onSeal())
                 .onMessage(CountRequests.class, order -> accepts(order.term(), order), this::onCount)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
                 .onMessage(ReplicaNews.Started.class, this::onStarted)
+                .onMessage(ReplicaNews.Configured.class, this::onConfigured)
                 .onMessage(ReplicaNews.Failed.class, this::onFailed)
                 .onMessage(ReplicaNews.Drained.class, this::onDrained)
                 .onMessage(ReplicaNews.NeedsReplacing.class, this::onNeedsReplacing)
@@ -221,6 +224,19 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         ReplicaActor.props(dispatchers.of(replica.deployment())));
         getContext().watch(ref);
         return ref;
+    }
+
+    private Behavior<HostCommand> onReconfigure(ReconfigureReplica order) {
+        inventory
+                .find(order.replica())
+                .filter(HostedEntry::isRunning)
+                .ifPresent(entry -> entry.ref().tell(new ReplicaActor.Reconfigure(order.version(), order.handlerConfig())));
+        return this;
+    }
+
+    private Behavior<HostCommand> onConfigured(ReplicaNews.Configured news) {
+        inventory.find(news.replica()).ifPresent(entry -> entry.configured(news.version(), news.isReconfigurable()));
+        return reportChange(news.replica());
     }
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {

@@ -93,7 +93,7 @@ public final class Answers {
             throws NotSerializableException {
         Payload payload = Payload.of(response);
         if (execute.replyTo().path().address().hasLocalScope()) {
-            format.prove(response);
+            payload = format.local(response);
         } else {
             payload = payload.encode(serialization);
             Optional<String> tooLarge = channel.whyTooLarge("response", payload);

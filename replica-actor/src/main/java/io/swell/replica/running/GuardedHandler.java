@@ -1,5 +1,9 @@
 package io.swell.replica.running;
 
+import io.swell.replica.Reconfigurable;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.Config;
+import java.util.function.Consumer;
 import akka.actor.typed.ActorRef;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
@@ -37,20 +41,22 @@ final class GuardedHandler {
     private final RequestHandler<Object, Object> handler;
     private final CallingThread thread;
     private final JsonCalls jsonCalls;
+    private final Consumer<Config> reconfigured;
     private boolean stopCalled;
 
     /** A request of the wrong class fails with a {@code ClassCastException}. */
     @SuppressWarnings("unchecked")
-    GuardedHandler(ActorRef<?> replica, RequestHandler<?, ?> handler, CallingThread thread, JsonCalls jsonCalls) {
+    GuardedHandler(ActorRef<?> replica, RequestHandler<?, ?> handler, CallingThread thread, JsonCalls jsonCalls, Consumer<Config> reconfigured) {
         this.replica = replica;
         this.handler = (RequestHandler<Object, Object>) handler;
         this.thread = thread;
         this.jsonCalls = jsonCalls;
+        this.reconfigured = reconfigured;
     }
 
     /** Runs the handler's constructor or factory on this thread. */
     static GuardedHandler create(
-            String name, HandlerFactories factories, ReplicaContext context, ActorRef<?> replica, CallingThread thread)
+            String name, HandlerFactories factories, SpawningContext context, ActorRef<?> replica, CallingThread thread)
             throws Exception {
         return new GuardedHandler(
                 replica,
@@ -58,7 +64,8 @@ final class GuardedHandler {
                 thread,
                 new JsonCalls(
                         context.system(),
-                        created -> factories.typesOf(context.replica().deployment(), name, created)));
+                        created -> factories.typesOf(context.replica().deployment(), name, created)),
+ context.latestConfig()::set);
     }
 
     /** Name of the handler's class. The JVM gives lambdas a name that says no more than which class contains them. */
@@ -114,6 +121,21 @@ final class GuardedHandler {
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    boolean isReconfigurable() {
+        return userObject() instanceof Reconfigurable;
+    }
+
+    /** Has ended when it returns. */
+    Outcome reconfigure(String handlerConfig) {
+        return guard("reconfigure", () -> {
+                    Config config = ConfigFactory.parseString(handlerConfig).resolve();
+                    ((Reconfigurable) userObject()).reconfigure(config);
+                    reconfigured.accept(config);
+                    return CompletableFuture.completedFuture(null);
+                })
+                .join();
     }
 
     CompletionStage<Outcome> check() {

@@ -41,6 +41,9 @@ public final class ReplicaActor {
         STOP
     }
 
+    /** Order of its host, which may be repeated. */
+    public record Reconfigure(String version, String handlerConfig) implements ReplicaCommand.Local {}
+
     private enum TimeIsOver implements ReplicaCommand.Local {
         UNTIL_NEXT_CHECK,
         FOR_DRAINING,
@@ -58,7 +61,7 @@ public final class ReplicaActor {
     private final ActorContext<ReplicaCommand> context;
     private final TimerScheduler<ReplicaCommand> timers;
     private final ReplicaId replica;
-    private final String version;
+    private String version;
     private final Duration gracefulShutdownTimeout;
     private final GuardedHandler handler;
     private final ActorRef<HostCommand> host;
@@ -74,6 +77,7 @@ public final class ReplicaActor {
     private boolean hasFailedToStart;
 
     private boolean hasDrained;
+    private boolean hasRefusedConfiguration;
 
     public static Props props(String dispatcher) {
         return MailboxSelector.fromConfig(ReplicaMailbox.CONFIG_PATH).withDispatcherFromConfig(dispatcher);
@@ -95,7 +99,7 @@ public final class ReplicaActor {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             ReplicaLog log = new ReplicaLog(replica.toString());
             try {
-                SpawningContext userContext = SpawningContext.of(replica, spec.handlerConfig(), context, host);
+                SpawningContext userContext = SpawningContext.of(replica, spec, context, host);
                 GuardedHandler handler = GuardedHandler.create(
                         spec.handler(), factories, userContext, context.getSelf(), gauge.thread());
                 return new ReplicaActor(context, timers, replica, spec, handler, host, gauge, failedStarts, log)
@@ -168,6 +172,7 @@ public final class ReplicaActor {
     private Behavior<ReplicaCommand> running() {
         return phase(false)
                 .onMessage(Execute.class, this::toWork)
+                .onMessage(Reconfigure.class, this::reconfigure)
                 .onMessageEquals(TimeIsOver.UNTIL_NEXT_CHECK, this::check)
                 .onMessageEquals(Order.DRAIN, () -> drainInTime(false))
                 .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(false))
@@ -225,11 +230,29 @@ public final class ReplicaActor {
         failedStarts.succeeded(replica.deployment());
         work.begin();
         log.started();
+        if (handler.isReconfigurable()) {
+            host.tell(new ReplicaNews.Configured(replica, version, true));
+        }
         host.tell(new ReplicaNews.Started(replica));
         if (handler.hasCheck()) {
             timers.startTimerWithFixedDelay(TimeIsOver.UNTIL_NEXT_CHECK, Fitness.CHECK_INTERVAL);
         }
         return running();
+    }
+
+    private Behavior<ReplicaCommand> reconfigure(Reconfigure order) {
+        if (!hasRefusedConfiguration && !order.version().equals(version)) {
+            Throwable failure = handler.reconfigure(order.handlerConfig()).failure();
+            if (failure == null) {
+                version = order.version();
+                log.reconfigured(version);
+            } else {
+                hasRefusedConfiguration = true;
+                log.reconfigureFailed(failure);
+            }
+        }
+        host.tell(new ReplicaNews.Configured(replica, version, !hasRefusedConfiguration));
+        return Behaviors.same();
     }
 
     private Behavior<ReplicaCommand> check() {

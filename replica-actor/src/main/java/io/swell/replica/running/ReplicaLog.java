@@ -96,6 +96,14 @@ public final class ReplicaLog {
         LOGGER.info("Replica has drained. replica={}", source);
     }
 
+    void reconfigured(String version) {
+        LOGGER.info("Replica took a new handler-config. replica={} version={}", source, version);
+    }
+
+    void reconfigureFailed(Throwable failure) {
+        withTrace("Handler refused a new handler-config, so its replicas are replaced. replica=" + source, failure);
+    }
+
     void stopFailed(Throwable failure) {
         withTrace("Handler's stop failed. replica=" + source, failure);
     }

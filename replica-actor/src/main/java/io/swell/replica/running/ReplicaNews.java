@@ -12,6 +12,13 @@ public sealed interface ReplicaNews extends HostCommand.Local {
     /** Accepts requests from now on. */
     record Started(ReplicaId replica) implements ReplicaNews {}
 
+    /**
+     * Has a handler that takes new configurations. Sent before {@link Started}, and after each of them.
+     *
+     * @param isReconfigurable false once the handler has refused one
+     */
+    record Configured(ReplicaId replica, String version, boolean isReconfigurable) implements ReplicaNews {}
+
     /** Could not start, or failed; ends by itself. */
     record Failed(ReplicaId replica, String detail) implements ReplicaNews {}
 

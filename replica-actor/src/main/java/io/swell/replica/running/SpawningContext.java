@@ -1,5 +1,10 @@
 package io.swell.replica.running;
 
+import java.util.Objects;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
+import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -20,7 +25,8 @@ import java.util.concurrent.Executor;
 /** The context of a replica's user code. */
 record SpawningContext(
         ReplicaId replica,
-        Config config,
+        AtomicReference<Config> latestConfig,
+        BatchConfig batch,
         ActorSystem<?> system,
         Executor executor,
         ReplicaMetrics metrics,
@@ -29,22 +35,29 @@ record SpawningContext(
 
     /** @param host receives a message when user code records its first metric */
     static SpawningContext of(
-            ReplicaId replica, String handlerConfig, ActorContext<?> actor, ActorRef<HostCommand> host)
+            ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host)
             throws HandlerUnusableException {
         Config config;
         try {
-            config = ConfigFactory.parseString(handlerConfig).resolve();
+            config = ConfigFactory.parseString(spec.handlerConfig()).resolve();
         } catch (ConfigException e) {
             throw new HandlerUnusableException(
                     "handler-config of deployment " + replica.deployment() + " cannot be read", e);
         }
+        BatchConfig batch = spec.batch().orElse(BatchConfig.DEFAULT);
         return new SpawningContext(
                 replica,
-                config,
+                new AtomicReference<>(config),
+                new BatchConfig(Optional.of(batch.maxSize().orElse(spec.maxOngoingRequests())), batch.maxWait()),
                 actor.getSystem(),
                 actor.getExecutionContext(),
                 new ReplicaMetrics(metrics -> host.tell(new ReplicaNews.Records(replica, metrics))),
                 actor);
+    }
+
+    @Override
+    public Config config() {
+        return Objects.requireNonNull(latestConfig.get());
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.swell.shared.timer.SameThread;
 import java.io.NotSerializableException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +146,7 @@ public final class ServiceHandler implements RequestHandler<Object, Object> {
         /** Returns whether the method ran. */
         boolean runUnless(boolean isAbandoned) {
             if (isAbandoned) {
-                end(null, new CancellationException("its caller gave up while it waited for a thread"));
+                end(null, new TryAgain("its caller gave up while it waited for a thread"));
             } else {
                 run();
             }

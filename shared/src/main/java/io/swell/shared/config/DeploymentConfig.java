@@ -48,6 +48,13 @@ public record DeploymentConfig(
                         maxQueuedRequests)
                 .timerOrZero("graceful-shutdown-timeout", gracefulShutdownTimeout);
         abandonedRequestTimeout.ifPresent(limit -> rules.timer("abandoned-request-timeout", limit));
+        routing.batch()
+                .maxSize()
+                .ifPresent(size -> rules.that(
+                        maxOngoingRequests >= size,
+                        "max-ongoing-requests",
+                        "must be at least batch.max-size (" + size + "), or no batch can fill",
+                        maxOngoingRequests));
         rules.orThrow();
     }
 

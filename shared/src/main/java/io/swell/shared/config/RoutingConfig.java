@@ -17,18 +17,25 @@ import java.util.OptionalInt;
  * @param hedgePercentile ({@code retries.hedge-after}) percentile of the response times after which an idempotent request is
  *     also sent to a second replica; empty for never
  * @param avoidOutliers whether replicas that do much worse than the others get fewer calls
+ * @param batch handles send the requests of a batch to the same replica
  */
 public record RoutingConfig(
         boolean idempotent,
         @JsonIgnore double retryBudget,
         @JsonIgnore OptionalInt hedgePercentile,
-        boolean avoidOutliers) {
+        boolean avoidOutliers,
+ BatchConfig batch) {
 
     /** As in {@code reference.conf}. */
     public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);
 
     private static final ValueType<Integer> PERCENTILE =
             new ValueType<>("must be a percentile from p50 to p99", 95, RoutingConfig::percentile);
+
+    /** Routing without batches. */
+    public RoutingConfig(boolean idempotent, double retryBudget, OptionalInt hedgePercentile, boolean avoidOutliers) {
+        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, BatchConfig.DEFAULT);
+    }
 
     /** The section as configurations write it. */
     @JsonProperty
@@ -49,7 +56,8 @@ public record RoutingConfig(
         retries.require(budget >= 0 && budget <= 1, "budget", "must be from 0 to 100 %");
         OptionalInt hedge =
                 retries.optional("hedge-after", PERCENTILE).map(OptionalInt::of).orElse(OptionalInt.empty());
-        return retries.build(() -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers));
+        BatchConfig batch = deployment.part(BatchConfig.read(deployment.section("batch")), BatchConfig.DEFAULT);
+        return retries.build(() -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers, batch));
     }
 
     private static int percentile(ConfigValue value) {

@@ -123,6 +123,7 @@ public sealed interface ControllerCommand {
      * @param requestsAtRisk requests in progress that a drain may interrupt; empty if the host does not count them
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
+     * @param reconfigurable whether it can take another {@code handler-config}; false after it has failed to
      */
     record HostedReplica(
             ReplicaId replica,
@@ -132,10 +133,16 @@ public sealed interface ControllerCommand {
             ActorRef<ReplicaCommand> ref,
             OptionalInt requestsAtRisk,
             @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle) {
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
+@JsonInclude(Include.NON_DEFAULT) boolean reconfigurable) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
+
+        /** A replica that cannot be reconfigured. */
+        public HostedReplica(ReplicaId replica, String version, ReplicaPhase phase, String detail, ActorRef<ReplicaCommand> ref, OptionalInt requestsAtRisk, long blockedMillis, String cycle) {
+            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false);
+        }
     }
 
     /** The phase of a replica. */

@@ -1,5 +1,10 @@
 package io.swell.shared.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import java.util.Optional;
+import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -36,6 +41,10 @@ public sealed interface HostCommand {
      * a host that has named its pool.
      */
     record SealHost(Term term) implements HostCommand, WireMessage {}
+
+    /** Take another {@code handler-config}, and report its version. Only for a replica that is reported as reconfigurable. */
+    record ReconfigureReplica(Term term, ReplicaId replica, String version, String handlerConfig)
+            implements HostCommand, WireMessage {}
 
     /** End it now, with its running requests; also removes a replica that failed or has drained. */
     record StopReplica(Term term, ReplicaId replica) implements HostCommand, WireMessage {}
@@ -77,6 +86,7 @@ public sealed interface HostCommand {
      * @param abandonedRequestMillis the replica is replaced if a request runs for so long after its caller has given
      *     up; 0 for never, also from older controllers
      * @param cpu processors that the replica declares; 0 from a controller of version 0.2
+     * @param batch empty for the default
      */
     record ReplicaSpec(
             String version,
@@ -85,7 +95,16 @@ public sealed interface HostCommand {
             int maxOngoingRequests,
             Duration gracefulShutdownTimeout,
             long abandonedRequestMillis,
-            double cpu) {
+            double cpu,
+            @JsonInclude(Include.NON_ABSENT) Optional<BatchConfig> batch) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public ReplicaSpec {}
+
+        /** One with the default batches. */
+        public ReplicaSpec(String version, String handler, String handlerConfig, int maxOngoingRequests, Duration gracefulShutdownTimeout, long abandonedRequestMillis, double cpu) {
+            this(version, handler, handlerConfig, maxOngoingRequests, gracefulShutdownTimeout, abandonedRequestMillis, cpu, Optional.empty());
+        }
 
         /** One that declares no processors. */
         public ReplicaSpec(

@@ -179,6 +179,7 @@ final class WireSamples {
                 new HostCommand.DrainReplica(TERM, REPLICA, true),
                 new HostCommand.SealHost(TERM),
                 new HostCommand.StopReplica(TERM, REPLICA),
+                new HostCommand.ReconfigureReplica(TERM, REPLICA, "v2", "{}"),
                 new HostCommand.CountRequests(TERM, ECHO),
                 new HostCommand.ReportReceived(TERM, 9),
                 new PusherCommand.ReportAcknowledged(TERM, 4, Duration.ofNanos(1_000_000_001)),

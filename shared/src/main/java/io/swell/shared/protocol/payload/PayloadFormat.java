@@ -97,6 +97,8 @@ public final class PayloadFormat implements Extension {
     private final Map<Class<?>, Optional<Serializer>> bound = new ConcurrentHashMap<>();
     private final Set<Kind> proven = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean copiesLocalValues;
+
     private PayloadFormat(ExtendedActorSystem system) {
         this.system = system;
         this.serialization = SerializationExtension.get(system);
@@ -198,6 +200,20 @@ public final class PayloadFormat implements Extension {
         } else if (!proven.contains(kindOf(value))) {
             encode(value);
         }
+    }
+
+    /** From now on receivers in this process get copies, as they do in other processes. For tests. */
+    public void copyLocalValues() {
+        copiesLocalValues = true;
+    }
+
+    /** The payload for a receiver in this process. */
+    public Payload local(Object value) throws NotSerializableException {
+        if (copiesLocalValues) {
+            return Payload.fromWire(encode(value));
+        }
+        prove(value);
+        return Payload.of(value);
     }
 
     public Encoded encode(Object value) throws NotSerializableException {

@@ -1,5 +1,8 @@
 package io.swell.shared.protocol.routes;
 
+import java.time.Duration;
+import java.util.Optional;
+import io.swell.shared.config.BatchConfig;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -37,16 +40,18 @@ public final class RoutesPiece {
      * not read past them.
      *
      * @param hedgePercentile 0 for none
+     * @param batchSize 0 for none
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Trailer(boolean idempotent, double retryBudget, int hedgePercentile, boolean avoidOutliers) {
+    record Trailer(boolean idempotent, double retryBudget, int hedgePercentile, boolean avoidOutliers, int batchSize, long batchWaitNanos) {
 
         static Trailer of(RoutingConfig routing) {
             return new Trailer(
                     routing.idempotent(),
                     routing.retryBudget(),
                     routing.hedgePercentile().orElse(0),
-                    routing.avoidOutliers());
+                    routing.avoidOutliers(),
+ routing.batch().maxSize().orElse(0), routing.batch().maxWait().toNanos());
         }
 
         RoutingConfig routing() {
@@ -54,7 +59,8 @@ public final class RoutesPiece {
                     idempotent,
                     retryBudget,
                     hedgePercentile == 0 ? OptionalInt.empty() : OptionalInt.of(hedgePercentile),
-                    avoidOutliers);
+                    avoidOutliers,
+ batchSize == 0 ? BatchConfig.DEFAULT : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)));
         }
     }
 
