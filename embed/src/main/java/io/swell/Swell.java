@@ -14,13 +14,14 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.services.KnownServices;
 import io.swell.node.services.ServiceClient;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.CurrentReplica;
-import io.swell.replica.service.ServiceFormat;
 import io.swell.service.ServiceDescription;
+import io.swell.service.running.ServiceFormat;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -74,6 +75,7 @@ public final class Swell implements Extension {
     private final ActorSystem<?> system;
     private final SwellSettings settings;
     private final ProcessParts parts;
+    private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
 
@@ -85,6 +87,7 @@ public final class Swell implements Extension {
         this.parts = ProcessParts.start(
                 system, settings, system.registerExtension(Handlers.ID).factories());
         this.orders = new ScalingOrders(system, parts.controller());
+        this.services = new KnownServices(parts.handlers());
         LateTermination.warn(system.settings().config());
     }
 
@@ -196,7 +199,7 @@ public final class Swell implements Extension {
     public <S> S client(String deployment, Class<S> service) {
         ServiceDescription<S> description = ServiceDescription.of(service);
         ServiceFormat format = new ServiceFormat(description, system);
-        parts.handlers().noteClient(new DeploymentId(deployment), description);
+        services.noteClient(new DeploymentId(deployment), description);
         DeploymentHandle<Object, Object> handle = handle(deployment, Object.class, Object.class);
         return service.cast(new ServiceClient(service, format, handle, CallOptions.defaults()).newProxy());
     }
@@ -205,8 +208,8 @@ public final class Swell implements Extension {
     public JsonClient jsonClient(String deployment) {
         DeploymentId id = new DeploymentId(deployment);
         String handlerClass = handlerClassOf(id);
-        return new JsonClient(handle(deployment, Object.class, JsonCall.Reply.class), () -> parts.handlers()
-                .serviceOf(id, handlerClass));
+        return new JsonClient(
+                handle(deployment, Object.class, JsonCall.Reply.class), () -> services.of(id, handlerClass));
     }
 
     /**
@@ -215,7 +218,7 @@ public final class Swell implements Extension {
      */
     public Optional<ServiceDescription<?>> describe(String deployment) {
         DeploymentId id = new DeploymentId(deployment);
-        return parts.handlers().serviceOf(id, handlerClassOf(id));
+        return services.of(id, handlerClassOf(id));
     }
 
     /**

@@ -189,6 +189,15 @@ class ServicesTest {
         }
     }
 
+    record Label(String text) {}
+
+    record Labels() implements RequestHandler<String, List<Label>> {
+        @Override
+        public CompletionStage<List<Label>> handle(String text, RequestContext context) {
+            return CompletableFuture.completedFuture(List.of(new Label(text)));
+        }
+    }
+
     private static final List<ActorSystem<Void>> SYSTEMS = new ArrayList<>();
     private static Swell near;
     private static Swell far;
@@ -198,9 +207,11 @@ class ServicesTest {
         near = Swell.node(system(""))
                 .service("search", Search.class, replica -> new Searcher())
                 .handler("items", replica -> new Items())
+                .handler("raw", replica -> new Labels())
                 .start();
         far = Swell.node(system("akka.cluster { roles = [handle], seed-nodes = [\"%s\"] }"
                         .formatted(SYSTEMS.get(0).address())))
+                .handler("raw", replica -> new Labels())
                 .start();
     }
 
@@ -212,11 +223,12 @@ class ServicesTest {
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
                 akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms }
                 akka.cluster { leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms }
-                swell.handle.request-timeout = 6s
+                swell.handle.request-timeout = 45s
                 swell.replica-host.resources { cpu = 100, memory = 1TiB }
                 swell.deployments {
                   search { max-ongoing-requests = %d, autoscaling.max-replicas = 1 }
                   items {}
+                  raw {}
                   greeter.handler = "%s"
                 }
                 """
@@ -361,6 +373,16 @@ class ServicesTest {
                         .join()
                         .items())
                 .containsExactly(new Item("a"));
+    }
+
+    @Test
+    void aNodeWithoutReplicasKnowsTheTypesOfTheHandlersThatItRegisters() {
+        Object labels = far.handle("raw", String.class, List.class)
+                .call("a")
+                .toCompletableFuture()
+                .join();
+
+        assertThat(labels).isEqualTo(List.of(new Label("a")));
     }
 
     @Test

@@ -30,7 +30,8 @@ final class Batches implements Bench {
             double single = nodes.cost("single", "any", 64, length).callsPerSecond();
             double batched = nodes.cost("batched", "any", 64, length).callsPerSecond();
             double singleMillis = 1_000 / nodes.cost("single", "any", 1, length).callsPerSecond();
-            double batchedMillis = 1_000 / nodes.cost("batched", "any", 1, length).callsPerSecond();
+            double batchedMillis =
+                    1_000 / nodes.cost("batched", "any", 1, length).callsPerSecond();
 
             BenchReport report = new BenchReport("batches");
             TextTable table = new TextTable("", ">answers/s per replica", ">lone request, ms");
@@ -38,7 +39,10 @@ final class Batches implements Bench {
             table.row("batches", text(batched / 2), text(batchedMillis));
             report.must(Must.atLeast("batches under load", "times the answers", LEAST_GAIN, batched / single));
             report.must(Must.atMost(
-                    "a lone request", "ms longer", BenchServices.WAIT_MILLIS + MARGIN_MILLIS, batchedMillis - singleMillis));
+                    "a lone request",
+                    "ms longer",
+                    BenchServices.WAIT_MILLIS + MARGIN_MILLIS,
+                    batchedMillis - singleMillis));
             return report.table(table);
         }
     }

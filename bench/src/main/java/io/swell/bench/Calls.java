@@ -121,7 +121,10 @@ final class Calls implements Bench {
                 figures.put("callsPerSecond", kind.perSecond().median());
                 figures.put("timesAsk", timesAsk.median());
             }
-            report.must(Must.atMost("call of a service " + where, "times a handle's", MOST_TIMES_HANDLE,
+            report.must(Must.atMost(
+                    "call of a service " + where,
+                    "times a handle's",
+                    MOST_TIMES_HANDLE,
                     group.service().micros().dividedBy(group.swell().micros()).median()));
             if (isLocal) {
                 report.must(Must.atMost(

@@ -127,7 +127,10 @@ public final class ControlLoop {
             DeploymentConfig config = state.specs().config(order.replica().deployment());
             if (config != null) {
                 String version = DeployedSpecs.spec(config).version();
-                channel.send(new HostCommand.ReconfigureReplica(state.term(), order.replica(), version, config.handlerConfig()), host);
+                channel.send(
+                        new HostCommand.ReconfigureReplica(
+                                state.term(), order.replica(), version, config.handlerConfig()),
+                        host);
             }
         } else if (operation instanceof ReplicaOperation.Drain drain) {
             channel.send(new HostCommand.DrainReplica(state.term(), drain.replica(), drain.withoutDeadline()), host);

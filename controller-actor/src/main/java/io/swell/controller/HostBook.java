@@ -102,6 +102,7 @@ public final class HostBook {
                         path -> known.computeIfAbsent(path, first -> new Parent(++lastParent, first))),
                 replica.requestsAtRisk(),
                 replica.blockedMillis(),
-                replica.cycle(), replica.reconfigurable());
+                replica.cycle(),
+                replica.reconfigurable());
     }
 }

@@ -35,6 +35,7 @@ import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.processors.ProcessGauge;
+import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
@@ -128,7 +129,7 @@ public final class ProcessParts implements HandleRegistry {
     /** Without registered handlers; configured classes are loaded by the class loader of the actor system. */
     public static HandlerFactories handlersOf(ActorSystem<?> system) {
         ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
-        return new HandlerFactories(classic.dynamicAccess().classLoader());
+        return new HandlerFactories(classic.dynamicAccess().classLoader(), ServiceHandlers::ofClass);
     }
 
     private static void requireCluster(ActorSystem<?> system) {

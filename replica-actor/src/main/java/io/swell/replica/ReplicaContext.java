@@ -1,10 +1,10 @@
 package io.swell.replica;
 
-import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
 import java.util.concurrent.Executor;
 

@@ -1,7 +1,7 @@
 package io.swell.service;
 
 import io.swell.replica.RequestHandlerFactory;
-import io.swell.replica.service.ServiceHandlers;
+import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.protocol.payload.GenericTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,8 +1,5 @@
 package io.swell.testkit;
 
-import io.swell.shared.protocol.payload.PayloadFormat;
-import java.util.ArrayList;
-import java.util.List;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -13,6 +10,9 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -126,9 +126,9 @@ public final class SwellTestKit implements AutoCloseable {
 
     private static Config forTest(Config config) {
         return withPlenty(TEST.withFallback(config.withoutPath("akka.actor.provider"))
-                        .withFallback(ConfigFactory.parseResources("swell-node.conf"))
-                        .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                        .resolve());
+                .withFallback(ConfigFactory.parseResources("swell-node.conf"))
+                .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                .resolve());
     }
 
     private static Config withPlenty(Config config) {

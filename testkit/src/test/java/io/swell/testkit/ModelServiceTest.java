@@ -120,7 +120,8 @@ class ModelServiceTest {
                   untyped {}
                 }
                 """);
-        RequestHandler<String, Object> untyped = (name, context) -> CompletableFuture.completedFuture(new Unknown(name));
+        RequestHandler<String, Object> untyped =
+                (name, context) -> CompletableFuture.completedFuture(new Unknown(name));
         kit = SwellTestKit.startTwoNodes(config, node -> node.service("model", Model.class, Embedder::new)
                 .service("quick", Model.class, Embedder::new)
                 .service("tuned", Model.class, Tuned::new)
@@ -183,8 +184,10 @@ class ModelServiceTest {
 
     /** Replicas that still start are replaced. */
     private static void awaitRunning() {
-        await().atMost(Duration.ofSeconds(60)).until(() -> kit.swell().status(Duration.ofSeconds(30)).toCompletableFuture().join().deployments().stream()
-                .anyMatch(it -> it.deployment().name().equals("tuned") && it.running() == 2));
+        await().atMost(Duration.ofSeconds(60))
+                .until(() ->
+                        kit.swell().status(Duration.ofSeconds(30)).toCompletableFuture().join().deployments().stream()
+                                .anyMatch(it -> it.deployment().name().equals("tuned") && it.running() == 2));
     }
 
     private static void apply(int threshold) {

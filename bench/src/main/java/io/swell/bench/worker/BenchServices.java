@@ -43,7 +43,8 @@ public final class BenchServices {
             callable.put("service " + called, swell.client(called + "-service", Numbers.class)::answer);
         }
         for (String model : List.of("batched", "single")) {
-            swell.registerHandler(model, numbers.handlers(replica -> Batcher.of(replica, BenchServices::model)::submit));
+            swell.registerHandler(
+                    model, numbers.handlers(replica -> Batcher.of(replica, BenchServices::model)::submit));
             callable.put(model + " any", swell.client(model, Numbers.class)::answer);
         }
     }

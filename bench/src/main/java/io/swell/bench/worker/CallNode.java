@@ -70,12 +70,13 @@ public final class CallNode {
     private CallNode(int port, int callerPort, int peerPort, boolean hasEntities) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
-        ActorSystem<Void> system = NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION + (hasEntities ? BenchServices.CONFIGURATION : "")));
+        ActorSystem<Void> system = NodeMain.start(BenchNode.config(
+                port, callerPort, roles, CONFIGURATION + (hasEntities ? BenchServices.CONFIGURATION : "")));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
         if (hasEntities) {
- BenchServices.start(Swell.get(system), node, callable);
-}
+            BenchServices.start(Swell.get(system), node, callable);
+        }
         ActorRef<Ask> unused = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));

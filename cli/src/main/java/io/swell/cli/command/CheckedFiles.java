@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.pools.NodeProviders;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
@@ -95,7 +96,8 @@ final class CheckedFiles {
         List<String> problems = new ArrayList<>();
         problems.addAll(namingProblems(
                 file, "autoscaling.policy", name -> policyProblem(name).map("autoscaling."::concat)));
-        problems.addAll(namingProblems(file, "handler", name -> HandlerFactories.problemOf(name, loader)));
+        problems.addAll(namingProblems(
+                file, "handler", name -> HandlerFactories.problemOf(name, loader, ServiceHandlers::ofClass)));
         problems.sort(Comparator.naturalOrder()); // by deployment
         return problems;
     }

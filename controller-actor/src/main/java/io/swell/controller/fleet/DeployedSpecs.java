@@ -112,7 +112,8 @@ public final class DeployedSpecs {
     /** The same object for all deployments with equal replicas, since most of ten thousand are equal. */
     public ReplicaTemplate template(DeploymentConfig config) {
         return templates.computeIfAbsent(
-                new ReplicaTemplate(version(config), config.resources(), config.gracefulShutdownTimeout(), version(config, "")),
+                new ReplicaTemplate(
+                        version(config), config.resources(), config.gracefulShutdownTimeout(), version(config, "")),
                 first -> first);
     }
 
@@ -124,7 +125,8 @@ public final class DeployedSpecs {
                 config.maxOngoingRequests(),
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L),
-                config.resources().amounts().getOrDefault("cpu", 0.0), batch(config));
+                config.resources().amounts().getOrDefault("cpu", 0.0),
+                batch(config));
     }
 
     /** The same object for all deployments with equal limits. */
@@ -158,7 +160,10 @@ public final class DeployedSpecs {
                 handlerConfig,
                 Integer.toString(config.maxOngoingRequests()),
                 new java.util.TreeMap<>(config.resources().amounts()).toString(),
-                config.gracefulShutdownTimeout() + batch(config).map(it -> "\n" + it.maxSize().orElse(0) + " " + it.maxWait()).orElse(""));
+                config.gracefulShutdownTimeout()
+                        + batch(config)
+                                .map(it -> "\n" + it.maxSize().orElse(0) + " " + it.maxWait())
+                                .orElse(""));
         return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

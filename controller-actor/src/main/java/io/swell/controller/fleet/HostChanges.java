@@ -86,10 +86,19 @@ public record HostChanges(
             @Nullable ReplicaPlace place,
             OptionalInt requestsAtRisk,
             long blockedMillis,
-            String cycle, boolean isReconfigurable) {
+            String cycle,
+            boolean isReconfigurable) {
 
         /** A replica that cannot be reconfigured. */
-        public ObservedReplica(ReplicaId replica, String version, ReplicaPhase phase, String detail, @Nullable ReplicaPlace place, OptionalInt requestsAtRisk, long blockedMillis, String cycle) {
+        public ObservedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                @Nullable ReplicaPlace place,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle) {
             this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false);
         }
     }

@@ -61,7 +61,9 @@ final class Reconfiguration {
     /** The order that is due, if any. It is repeated until the host reports its effect. */
     Optional<Reconfigure> order(DeploymentState deployment, long now, long orderTimeoutMicros) {
         if (present == null) {
-            present = deployment.replicas(it -> awaits(it, deployment) && it.host().isReachable()).stream()
+            present = deployment
+                    .replicas(it -> awaits(it, deployment) && it.host().isReachable())
+                    .stream()
                     .findFirst()
                     .orElse(null);
             if (present == null) {

@@ -11,7 +11,8 @@ import java.time.Duration;
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
  * @param code equal for versions that differ only in their {@code handler-config}
  */
-public record ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code) {
+public record ReplicaTemplate(
+        String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code) {
 
     public ReplicaTemplate {
         if (version.isBlank()) {

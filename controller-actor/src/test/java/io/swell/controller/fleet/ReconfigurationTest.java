@@ -90,7 +90,15 @@ class ReconfigurationTest {
         host.replicas.put(
                 replica,
                 new ObservedReplica(
-                        replica, version, ReplicaPhase.RUNNING, "", null, OptionalInt.empty(), 0, "", isReconfigurable));
+                        replica,
+                        version,
+                        ReplicaPhase.RUNNING,
+                        "",
+                        null,
+                        OptionalInt.empty(),
+                        0,
+                        "",
+                        isReconfigurable));
         host.unheard.changed(replica);
         scene.report(host);
     }

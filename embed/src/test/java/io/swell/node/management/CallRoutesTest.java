@@ -60,12 +60,43 @@ class CallRoutesTest {
         }
     }
 
+    public static final class Empty extends Exception {
+        private static final long serialVersionUID = 1L;
+        final int least;
+
+        Empty() {
+            least = 1;
+        }
+    }
+
+    public interface Texts {
+        Count count(String text) throws Empty;
+
+        int version();
+    }
+
+    public static final class TextService implements Texts {
+        @Override
+        public Count count(String text) throws Empty {
+            if (text.isEmpty()) {
+                throw new Empty();
+            }
+            return new Count(text.split(" ", -1).length);
+        }
+
+        @Override
+        public int version() {
+            return 3;
+        }
+    }
+
     private static final String DEPLOYMENTS =
             """
             swell.deployment-defaults { resources.cpu = 0.1, max-ongoing-requests = 20 }
             swell.deployments {
               count.handler = "io.swell.node.management.CallRoutesTest$Counter"
               jobs.handler = "io.swell.node.management.CallRoutesTest$Jobs"
+              texts.handler = "io.swell.node.management.CallRoutesTest$TextService"
               count.autoscaling.min-replicas = 0
               lambda.autoscaling.min-replicas = 0
             }
@@ -101,6 +132,22 @@ class CallRoutesTest {
                 controller.post("/deployments/count/call", "{\"text\": \"" + "word ".repeat(99_999) + "word\"}");
 
         assertThat(answer.body()).hasToString("{\"response\":{\"words\":100000}}");
+    }
+
+    @Test
+    void callsAMethodOfAService() throws Exception {
+        String texts = "/deployments/texts/";
+
+        assertThat(controller.post(texts + "call?method=count", "\"a b\"").body())
+                .hasToString("{\"response\":{\"words\":2}}");
+        assertThat(controller.post(texts + "call?method=version", "").body()).hasToString("{\"response\":3}");
+        assertThat(controller.post(texts + "call?method=count", "\"\"").body())
+                .hasToString("{\"error\":\"Empty: no message\",\"exception\":\"Empty\",\"fields\":{\"least\":1}}");
+        assertThat(controller.post(texts + "example?method=count", "").body())
+                .hasToString("{\"request\":\"text\",\"response\":{\"words\":1}}");
+        assertThat(controller.post(texts + "call", "1").error()).endsWith("name one of its methods: count, version");
+        controller.await(
+                texts + "requests", it -> it.body().findValuesAsText("method").contains("version"));
     }
 
     @Test

@@ -15,7 +15,11 @@ final class FillingBatch {
 
     /** Reserves a slot there, as {@link PowerOfTwoChoices#reserve} does; null if no batch is filling or the replica has no room. */
     synchronized @Nullable ReplicaLoad join(int max, Predicate<ReplicaLoad> fits, long nowNanos) {
-        if (replica == null || missing == 0 || nowNanos - untilNanos >= 0 || !fits.test(replica) || !replica.tryReserve(max)) {
+        if (replica == null
+                || missing == 0
+                || nowNanos - untilNanos >= 0
+                || !fits.test(replica)
+                || !replica.tryReserve(max)) {
             return null;
         }
         missing--;

@@ -1,7 +1,7 @@
 package io.swell.handle.routing;
 
-import io.swell.shared.config.BatchConfig;
 import io.swell.handle.routing.RunningReplicas.Tried;
+import io.swell.shared.config.BatchConfig;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -120,7 +120,10 @@ final class ReplicaPicker {
         if (chosen == null) {
             chosen = PowerOfTwoChoices.reserve(replicas, max, fits, random);
             if (chosen != null) {
-                filling.begin(chosen, batch.maxSize().get(), nowNanos + batch.maxWait().toNanos());
+                filling.begin(
+                        chosen,
+                        batch.maxSize().get(),
+                        nowNanos + batch.maxWait().toNanos());
             }
         }
         return chosen;

@@ -3,7 +3,6 @@ package io.swell.replica.factory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
-import io.swell.service.ServiceDescription;
 import io.swell.shared.input.Failures;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -19,13 +18,16 @@ final class HandlerClass implements RequestHandlerFactory {
 
     private final String name;
     private final Class<?> type;
+    private final ClassAdapter adapter;
 
-    private HandlerClass(String name, Class<?> type) {
+    private HandlerClass(String name, Class<?> type, ClassAdapter adapter) {
+        this.adapter = adapter;
         this.name = name;
         this.type = type;
     }
 
-    static HandlerClass load(String name, ClassLoader classLoader) throws HandlerUnusableException {
+    static HandlerClass load(String name, ClassLoader classLoader, ClassAdapter adapter)
+            throws HandlerUnusableException {
         Class<?> type;
         try {
             type = Class.forName(name, true, classLoader);
@@ -34,7 +36,7 @@ final class HandlerClass implements RequestHandlerFactory {
         } catch (Throwable e) {
             throw new HandlerUnusableException("handler " + name + " could not be loaded", e);
         }
-        HandlerClass named = new HandlerClass(name, type);
+        HandlerClass named = new HandlerClass(name, type, adapter);
         named.check();
         return named;
     }
@@ -42,7 +44,7 @@ final class HandlerClass implements RequestHandlerFactory {
     private void check() throws HandlerUnusableException {
         if (!isFactory()
                 && !RequestHandler.class.isAssignableFrom(type)
-                && service().isEmpty()) {
+                && adapted().isEmpty()) {
             throw unusable(
                     "implements neither RequestHandler nor RequestHandlerFactory, nor the interface of a service");
         }
@@ -62,13 +64,13 @@ final class HandlerClass implements RequestHandlerFactory {
     }
 
     /** Empty for a handler or a factory, whatever else it implements. */
-    Optional<ServiceDescription<?>> service() throws HandlerUnusableException {
+    Optional<RequestHandlerFactory> adapted() throws HandlerUnusableException {
         try {
             return isFactory() || RequestHandler.class.isAssignableFrom(type)
                     ? Optional.empty()
-                    : ServiceDescription.ofImplementation(type);
+                    : adapter.adapt(type, this::instance);
         } catch (IllegalArgumentException e) {
-            throw unusable("is no usable service: " + e.getMessage());
+            throw unusable("cannot be used: " + e.getMessage());
         }
     }
 
@@ -81,13 +83,8 @@ final class HandlerClass implements RequestHandlerFactory {
         if (isFactory()) {
             return ((RequestHandlerFactory) construct(Objects.requireNonNull(constructor()))).create(context);
         }
-        Optional<ServiceDescription<?>> service = service();
-        return service.isPresent() ? serve(service.get(), context) : (RequestHandler<?, ?>) instance(context);
-    }
-
-    private <S> RequestHandler<?, ?> serve(ServiceDescription<S> service, ReplicaContext context) throws Exception {
-        return service.handlers(replica -> service.type().cast(instance(replica)))
-                .create(context);
+        Optional<RequestHandlerFactory> adapted = adapted();
+        return adapted.isPresent() ? adapted.get().create(context) : (RequestHandler<?, ?>) instance(context);
     }
 
     private Object instance(ReplicaContext context) throws Exception {

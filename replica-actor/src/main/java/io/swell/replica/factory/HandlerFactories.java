@@ -4,8 +4,6 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.host.HostedEntry;
-import io.swell.replica.service.ServiceHandlers;
-import io.swell.service.ServiceDescription;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
@@ -28,19 +26,24 @@ public final class HandlerFactories {
 
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
     private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
-    private final Map<DeploymentId, ServiceDescription<?>> servicesOfClients = new ConcurrentHashMap<>();
-    private final Map<String, Optional<ServiceDescription<?>>> servicesOfClasses = new ConcurrentHashMap<>();
+    private final ClassAdapter adapter;
     private final ClassLoader classLoader;
 
     /** @param classLoader for the configured classes */
     public HandlerFactories(ClassLoader classLoader) {
+        this(classLoader, ClassAdapter.NONE);
+    }
+
+    /** With an adapter for configured classes that are neither handlers nor factories. */
+    public HandlerFactories(ClassLoader classLoader, ClassAdapter adapter) {
         this.classLoader = classLoader;
+        this.adapter = adapter;
     }
 
     /** Why this class cannot be a handler; empty if it seems usable. Calls no constructor. */
-    public static Optional<String> problemOf(String handlerClass, ClassLoader classLoader) {
+    public static Optional<String> problemOf(String handlerClass, ClassLoader classLoader, ClassAdapter adapter) {
         try {
-            HandlerClass.load(handlerClass.strip(), classLoader);
+            HandlerClass.load(handlerClass.strip(), classLoader, adapter);
             return Optional.empty();
         } catch (HandlerUnusableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -63,7 +66,7 @@ public final class HandlerFactories {
     private String problemOf(DeploymentId deployment, String handlerClass) {
         return registered.containsKey(deployment) || handlerClass.isBlank()
                 ? ""
-                : problemOf(handlerClass, classLoader).orElse("");
+                : problemOf(handlerClass, classLoader, adapter).orElse("");
     }
 
     /** Registers a factory for new replicas of this deployment in this process. It overrides the configured class. */
@@ -86,27 +89,15 @@ public final class HandlerFactories {
         }
     }
 
-    /** Notes the interface of a client in this process. */
-    public void noteClient(DeploymentId deployment, ServiceDescription<?> service) {
-        servicesOfClients.put(deployment, service);
+    /** The factory that is registered for a deployment. */
+    public Optional<RequestHandlerFactory> registered(DeploymentId deployment) {
+        return Optional.ofNullable(registered.get(deployment));
     }
 
-    /**
-     * The interface of a service that is registered in this process, or else that of a client, or else that of the configured class.
-     *
-     * @param handlerClass blank for none
-     */
-    public Optional<ServiceDescription<?>> serviceOf(DeploymentId deployment, String handlerClass) {
-        if (registered.get(deployment) instanceof ServiceHandlers<?> service) {
-            return Optional.of(service.description());
-        }
-        return Optional.<ServiceDescription<?>>ofNullable(servicesOfClients.get(deployment))
-                .or(() -> servicesOfClasses.computeIfAbsent(handlerClass.strip(), this::serviceOf));
-    }
-
-    private Optional<ServiceDescription<?>> serviceOf(String handlerClass) {
+    /** What the adapter makes of a configured class; empty for other classes, and those that cannot be used. */
+    public Optional<RequestHandlerFactory> adapted(String handlerClass) {
         try {
-            return HandlerClass.load(handlerClass, classLoader).service();
+            return HandlerClass.load(handlerClass.strip(), classLoader, adapter).adapted();
         } catch (HandlerUnusableException e) {
             return Optional.empty();
         }
@@ -166,7 +157,7 @@ public final class HandlerFactories {
             throw new HandlerUnusableException("deployment " + deployment + " names no handler class (key handler), and"
                     + " no factory is registered for it in this process");
         }
-        HandlerClass named = HandlerClass.load(handlerClass.strip(), classLoader);
+        HandlerClass named = HandlerClass.load(handlerClass.strip(), classLoader, adapter);
         return create(named, "handler " + handlerClass.strip(), context);
     }
 

@@ -177,6 +177,14 @@ public final class HostedEntry {
 
     HostedReplica toReport() {
         return new HostedReplica(
-                replica, version, phase, detail, ref, OptionalInt.of(gauge.atRisk()), blockedMillis, cycle, isReconfigurable);
+                replica,
+                version,
+                phase,
+                detail,
+                ref,
+                OptionalInt.of(gauge.atRisk()),
+                blockedMillis,
+                cycle,
+                isReconfigurable);
     }
 }

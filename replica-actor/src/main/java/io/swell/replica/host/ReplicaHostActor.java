@@ -1,6 +1,5 @@
 package io.swell.replica.host;
 
-import io.swell.shared.protocol.HostCommand.ReconfigureReplica;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -34,6 +33,7 @@ import io.swell.shared.protocol.HostCommand.CheckHandlers;
 import io.swell.shared.protocol.HostCommand.CountRequests;
 import io.swell.shared.protocol.HostCommand.DrainReplica;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
+import io.swell.shared.protocol.HostCommand.ReconfigureReplica;
 import io.swell.shared.protocol.HostCommand.ReportReceived;
 import io.swell.shared.protocol.HostCommand.SealHost;
 import io.swell.shared.protocol.HostCommand.StartReplica;
@@ -227,10 +227,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onReconfigure(ReconfigureReplica order) {
-        inventory
-                .find(order.replica())
-                .filter(HostedEntry::isRunning)
-                .ifPresent(entry -> entry.ref().tell(new ReplicaActor.Reconfigure(order.version(), order.handlerConfig())));
+        inventory.find(order.replica()).filter(HostedEntry::isRunning).ifPresent(entry -> entry.ref()
+                .tell(new ReplicaActor.Reconfigure(order.version(), order.handlerConfig())));
         return this;
     }
 

@@ -1,16 +1,13 @@
 package io.swell.replica.running;
 
-import io.swell.replica.Reconfigurable;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.Config;
-import java.util.function.Consumer;
 import akka.actor.typed.ActorRef;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.swell.replica.Reconfigurable;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerFactories;
-import io.swell.replica.service.ServiceHandler;
-import io.swell.service.HealthCheck;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.UnreadableRequest;
@@ -21,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +44,12 @@ final class GuardedHandler {
 
     /** A request of the wrong class fails with a {@code ClassCastException}. */
     @SuppressWarnings("unchecked")
-    GuardedHandler(ActorRef<?> replica, RequestHandler<?, ?> handler, CallingThread thread, JsonCalls jsonCalls, Consumer<Config> reconfigured) {
+    GuardedHandler(
+            ActorRef<?> replica,
+            RequestHandler<?, ?> handler,
+            CallingThread thread,
+            JsonCalls jsonCalls,
+            Consumer<Config> reconfigured) {
         this.replica = replica;
         this.handler = (RequestHandler<Object, Object>) handler;
         this.thread = thread;
@@ -65,7 +68,7 @@ final class GuardedHandler {
                 new JsonCalls(
                         context.system(),
                         created -> factories.typesOf(context.replica().deployment(), name, created)),
- context.latestConfig()::set);
+                context.latestConfig()::set);
     }
 
     /** Name of the handler's class. The JVM gives lambdas a name that says no more than which class contains them. */
@@ -76,7 +79,7 @@ final class GuardedHandler {
     }
 
     private Object userObject() {
-        return handler instanceof ServiceHandler service ? service.service() : handler;
+        return handler instanceof MethodHandler service ? service.service() : handler;
     }
 
     CompletionStage<Outcome> start(ReplicaContext context) {
@@ -90,7 +93,7 @@ final class GuardedHandler {
     }
 
     private @Nullable CompletionStage<?> answer(Object request, RequestContext context) throws Exception {
-        if (handler instanceof ServiceHandler) {
+        if (handler instanceof MethodHandler) {
             return handler.handle(request, context);
         } else if (request instanceof JsonMethodCall) {
             return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(NO_SERVICE));
@@ -113,8 +116,8 @@ final class GuardedHandler {
 
     /** Whether the handler has a health check. */
     boolean hasCheck() {
-        if (handler instanceof ServiceHandler) {
-            return userObject() instanceof HealthCheck;
+        if (handler instanceof MethodHandler methods) {
+            return methods.hasCheck();
         }
         try {
             return handler.getClass().getMethod("check").getDeclaringClass() != RequestHandler.class;

@@ -1,10 +1,5 @@
 package io.swell.replica.running;
 
-import java.util.Objects;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
-import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -18,9 +13,14 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.factory.HandlerUnusableException;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The context of a replica's user code. */
 record SpawningContext(
@@ -34,8 +34,7 @@ record SpawningContext(
         implements ReplicaContext {
 
     /** @param host receives a message when user code records its first metric */
-    static SpawningContext of(
-            ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host)
+    static SpawningContext of(ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host)
             throws HandlerUnusableException {
         Config config;
         try {

@@ -142,9 +142,13 @@ final class BehaviorHandlerTest {
             }
         };
         CompletableFuture<Thread> taken = new GuardedHandler(
-                        replica, asking, new CallingThread(), new JsonCalls(fixture.kit.system(), handler -> {
+                        replica,
+                        asking,
+                        new CallingThread(),
+                        new JsonCalls(fixture.kit.system(), handler -> {
                             throw new UnsupportedOperationException();
-                        }))
+                        }),
+                        config -> {})
                 .check()
                 .thenApply(outcome -> Thread.currentThread())
                 .toCompletableFuture();

@@ -54,7 +54,8 @@ public record DeploymentConfig(
                         maxOngoingRequests >= size,
                         "max-ongoing-requests",
                         "must be at least batch.max-size (" + size + "), or no batch can fill",
-                        maxOngoingRequests));
+                        maxOngoingRequests,
+                        "batch.max-size"));
         rules.orThrow();
     }
 

@@ -24,7 +24,7 @@ public record RoutingConfig(
         @JsonIgnore double retryBudget,
         @JsonIgnore OptionalInt hedgePercentile,
         boolean avoidOutliers,
- BatchConfig batch) {
+        BatchConfig batch) {
 
     /** As in {@code reference.conf}. */
     public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);

@@ -134,13 +134,21 @@ public sealed interface ControllerCommand {
             OptionalInt requestsAtRisk,
             @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
-@JsonInclude(Include.NON_DEFAULT) boolean reconfigurable) {
+            @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
 
         /** A replica that cannot be reconfigured. */
-        public HostedReplica(ReplicaId replica, String version, ReplicaPhase phase, String detail, ActorRef<ReplicaCommand> ref, OptionalInt requestsAtRisk, long blockedMillis, String cycle) {
+        public HostedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                ActorRef<ReplicaCommand> ref,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle) {
             this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false);
         }
     }

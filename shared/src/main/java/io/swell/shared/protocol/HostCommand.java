@@ -1,16 +1,16 @@
 package io.swell.shared.protocol;
 
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonCreator;
-import java.util.Optional;
-import io.swell.shared.config.BatchConfig;
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Everything a {@code ReplicaHostActor} accepts. All orders are idempotent: repeating one changes nothing. */
 public sealed interface HostCommand {
@@ -102,8 +102,23 @@ public sealed interface HostCommand {
         public ReplicaSpec {}
 
         /** One with the default batches. */
-        public ReplicaSpec(String version, String handler, String handlerConfig, int maxOngoingRequests, Duration gracefulShutdownTimeout, long abandonedRequestMillis, double cpu) {
-            this(version, handler, handlerConfig, maxOngoingRequests, gracefulShutdownTimeout, abandonedRequestMillis, cpu, Optional.empty());
+        public ReplicaSpec(
+                String version,
+                String handler,
+                String handlerConfig,
+                int maxOngoingRequests,
+                Duration gracefulShutdownTimeout,
+                long abandonedRequestMillis,
+                double cpu) {
+            this(
+                    version,
+                    handler,
+                    handlerConfig,
+                    maxOngoingRequests,
+                    gracefulShutdownTimeout,
+                    abandonedRequestMillis,
+                    cpu,
+                    Optional.empty());
         }
 
         /** One that declares no processors. */

@@ -26,8 +26,8 @@ final class DocumentedKeysTest {
     private static final Pattern ASSIGNED = Pattern.compile("(?<![\\w.-])([a-z-]+) =");
 
     /** Attributes of traces and a package, which look like keys. */
-    private static final Set<String> NO_KEYS =
-            Set.of("swell.deployment", "swell.job", "swell.replica", "swell.request.id", "management.view");
+    private static final Set<String> NO_KEYS = Set.of(
+            "swell.deployment", "swell.job", "swell.replica", "swell.method", "swell.request.id", "management.view");
 
     @Test
     void everyKeyIsPrecededByProse() throws IOException {

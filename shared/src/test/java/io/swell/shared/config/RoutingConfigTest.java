@@ -32,9 +32,14 @@ class RoutingConfigTest {
 
     @Test
     void slotsThatCannotFillABatchAreRefused() {
-        assertThat(read("max-ongoing-requests = 16, batch.max-size = 16").routing().batch().maxSize()).contains(16);
+        assertThat(read("max-ongoing-requests = 16, batch.max-size = 16")
+                        .routing()
+                        .batch()
+                        .maxSize())
+                .contains(16);
         assertThatThrownBy(() -> read("batch.max-size = 16"))
-                .hasMessageContaining("max-ongoing-requests must be at least batch.max-size (16), or no batch can fill");
+                .hasMessageContaining(
+                        "max-ongoing-requests must be at least batch.max-size (16), or no batch can fill");
     }
 
     @Test

@@ -196,7 +196,7 @@ class WireRoundTripTest {
                         prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline]",
                         prefix + "HostCommand$SealHost[term]",
                         prefix + "HostCommand$StopReplica[term, replica]",
- prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",
+                        prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",
                         prefix + "HostCommand$CountRequests[term, deployment]",
                         prefix + "HostCommand$ReportReceived[term, sequence]",
                         prefix + "PusherCommand$ReportAcknowledged[term, sequence, nextInterval, takesNewNumbers]",

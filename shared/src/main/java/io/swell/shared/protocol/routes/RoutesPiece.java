@@ -1,8 +1,5 @@
 package io.swell.shared.protocol.routes;
 
-import java.time.Duration;
-import java.util.Optional;
-import io.swell.shared.config.BatchConfig;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -10,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -19,8 +17,10 @@ import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -43,7 +43,13 @@ public final class RoutesPiece {
      * @param batchSize 0 for none
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Trailer(boolean idempotent, double retryBudget, int hedgePercentile, boolean avoidOutliers, int batchSize, long batchWaitNanos) {
+    record Trailer(
+            boolean idempotent,
+            double retryBudget,
+            int hedgePercentile,
+            boolean avoidOutliers,
+            int batchSize,
+            long batchWaitNanos) {
 
         static Trailer of(RoutingConfig routing) {
             return new Trailer(
@@ -51,7 +57,8 @@ public final class RoutesPiece {
                     routing.retryBudget(),
                     routing.hedgePercentile().orElse(0),
                     routing.avoidOutliers(),
- routing.batch().maxSize().orElse(0), routing.batch().maxWait().toNanos());
+                    routing.batch().maxSize().orElse(0),
+                    routing.batch().maxWait().toNanos());
         }
 
         RoutingConfig routing() {
@@ -60,7 +67,9 @@ public final class RoutesPiece {
                     retryBudget,
                     hedgePercentile == 0 ? OptionalInt.empty() : OptionalInt.of(hedgePercentile),
                     avoidOutliers,
- batchSize == 0 ? BatchConfig.DEFAULT : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)));
+                    batchSize == 0
+                            ? BatchConfig.DEFAULT
+                            : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)));
         }
     }
 

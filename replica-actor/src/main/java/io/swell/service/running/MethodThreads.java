@@ -1,4 +1,4 @@
-package io.swell.replica.service;
+package io.swell.service.running;
 
 import com.typesafe.config.Config;
 import io.swell.replica.ReplicaContext;

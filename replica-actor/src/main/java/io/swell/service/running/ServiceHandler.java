@@ -1,9 +1,9 @@
-package io.swell.replica.service;
+package io.swell.service.running;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
-import io.swell.replica.RequestHandler;
 import io.swell.replica.TryAgain;
+import io.swell.replica.running.MethodHandler;
 import io.swell.service.HealthCheck;
 import io.swell.service.ServiceMethod;
 import io.swell.shared.input.BadInput;
@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The handler of a service's replica: calls the method that a request names. */
-public final class ServiceHandler implements RequestHandler<Object, Object> {
+final class ServiceHandler implements MethodHandler {
 
     /** Makes the response to one call, in the form that its caller used. */
     interface Responses {
@@ -60,7 +60,7 @@ public final class ServiceHandler implements RequestHandler<Object, Object> {
         this.threads = new MethodThreads(replica);
     }
 
-    /** The application's object. */
+    @Override
     public Object service() {
         return service;
     }
@@ -184,6 +184,11 @@ public final class ServiceHandler implements RequestHandler<Object, Object> {
                 return response.completeExceptionally(e);
             }
         }
+    }
+
+    @Override
+    public boolean hasCheck() {
+        return service instanceof HealthCheck;
     }
 
     @Override

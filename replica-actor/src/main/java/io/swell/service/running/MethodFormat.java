@@ -1,4 +1,4 @@
-package io.swell.replica.service;
+package io.swell.service.running;
 
 import io.swell.service.ServiceMethod;
 import io.swell.shared.protocol.payload.DeclaredType;

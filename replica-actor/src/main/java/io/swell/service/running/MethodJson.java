@@ -1,4 +1,4 @@
-package io.swell.replica.service;
+package io.swell.service.running;
 
 import akka.actor.typed.ActorSystem;
 import com.fasterxml.jackson.databind.JsonNode;

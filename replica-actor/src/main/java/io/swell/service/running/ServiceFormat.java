@@ -1,4 +1,4 @@
-package io.swell.replica.service;
+package io.swell.service.running;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.service.ServiceDescription;

@@ -1,0 +1,43 @@
+package io.swell.node.services;
+
+import io.swell.replica.factory.HandlerFactories;
+import io.swell.service.ServiceDescription;
+import io.swell.service.running.ServiceHandlers;
+import io.swell.shared.id.DeploymentId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The interfaces of the services that one process knows. Thread-safe. */
+public final class KnownServices {
+
+    private final HandlerFactories factories;
+    private final Map<DeploymentId, ServiceDescription<?>> ofClients = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ServiceDescription<?>>> ofClasses = new ConcurrentHashMap<>();
+
+    public KnownServices(HandlerFactories factories) {
+        this.factories = factories;
+    }
+
+    public void noteClient(DeploymentId deployment, ServiceDescription<?> service) {
+        ofClients.put(deployment, service);
+    }
+
+    /**
+     * The interface that is registered in this process, or else that of a client, or else that of the configured class.
+     *
+     * @param handlerClass blank for none
+     */
+    public Optional<ServiceDescription<?>> of(DeploymentId deployment, String handlerClass) {
+        return factories
+                .registered(deployment)
+                .flatMap(KnownServices::descriptionOf)
+                .or(() -> Optional.ofNullable(ofClients.get(deployment)))
+                .or(() -> ofClasses.computeIfAbsent(
+                        handlerClass, name -> factories.adapted(name).flatMap(KnownServices::descriptionOf)));
+    }
+
+    private static Optional<ServiceDescription<?>> descriptionOf(Object factory) {
+        return factory instanceof ServiceHandlers<?> service ? Optional.of(service.description()) : Optional.empty();
+    }
+}

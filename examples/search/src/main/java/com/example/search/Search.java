@@ -1,0 +1,25 @@
+package com.example.search;
+
+import io.swell.service.Idempotent;
+import java.util.List;
+
+/** Searches the files of a tenant. Callers and replicas share only this file. */
+@Idempotent
+public interface Search {
+
+    /** The best paragraphs for some words, with the operators of Lucene's simple syntax: {@code "a phrase" -without prefix*}. */
+    Page<Hit> find(String tenant, String query) throws UnknownTenant;
+
+    List<String> tenants();
+
+    /** @param total all matches, also those that are not among the items */
+    record Page<T>(List<T> items, long total) {}
+
+    record Hit(String file, int line, String text) {}
+
+    final class UnknownTenant extends Exception {
+        public UnknownTenant(String tenant) {
+            super("there is no tenant " + tenant);
+        }
+    }
+}
