@@ -17,11 +17,14 @@ final class ApplyText {
     /** The deployment with what happens to its replicas, and a line for each key. */
     static List<String> of(ChangeView change) {
         List<String> lines = new ArrayList<>();
+        boolean isOnlyHandlerConfig =
+                change.differences().stream().allMatch(it -> it.key().startsWith("handler-config"));
         String replicas =
                 switch (change.outcome()) {
                     case ChangeView.CHANGED ->
                         change.replacesReplicas()
                                 ? "; its replicas are replaced, new ones first"
+                                        + (isOnlyHandlerConfig ? ", unless they can be reconfigured" : "")
                                 : "; its replicas go on running";
                     case ChangeView.REMOVED -> "; its replicas finish what they have";
                     default -> "";

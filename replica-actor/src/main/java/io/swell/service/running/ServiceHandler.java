@@ -70,11 +70,12 @@ final class ServiceHandler implements MethodHandler {
         if (request instanceof ServiceCall call) {
             return fromClient(call, context);
         } else if (request instanceof JsonMethodCall named) {
-            return fromJson(format.method(named.method()), hasNo(named.method()), named.call(), context);
+            MethodFormat method = format.method(named.method());
+            return method == null ? unknown(hasNo(named.method())) : fromJson(method, named.call(), context);
         } else if (request instanceof JsonCall call) {
-            MethodFormat only =
-                    format.methods().size() == 1 ? format.methods().iterator().next() : null;
-            return fromJson(only, "it is a service; name one of its methods: " + format.names(), call, context);
+            return format.methods().size() == 1
+                    ? fromJson(format.methods().iterator().next(), call, context)
+                    : unknown("it is a service; name one of its methods: " + format.names());
         }
         throw new UnreadableRequest(
                 "it is a service with the methods " + format.names() + "; call it through Swell.client, not a handle");
@@ -99,11 +100,7 @@ final class ServiceHandler implements MethodHandler {
     }
 
     /** Wrong JSON is answered and does not fail: a caller's typing error must not count against a replica. */
-    private CompletionStage<Object> fromJson(
-            @Nullable MethodFormat method, String ifUnknown, JsonCall call, RequestContext context) {
-        if (method == null) {
-            return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(ifUnknown));
-        }
+    private CompletionStage<Object> fromJson(MethodFormat method, JsonCall call, RequestContext context) {
         MethodJson json = new MethodJson(method.method(), replica.system());
         try {
             return call.equals(JsonCall.EXAMPLES)
@@ -112,6 +109,10 @@ final class ServiceHandler implements MethodHandler {
         } catch (BadInput e) {
             return CompletableFuture.completedFuture(new JsonCall.Reply("", Failures.message(e)));
         }
+    }
+
+    private static CompletionStage<Object> unknown(String why) {
+        return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(why));
     }
 
     private String hasNo(String method) {

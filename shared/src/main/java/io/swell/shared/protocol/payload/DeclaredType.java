@@ -24,7 +24,8 @@ public final class DeclaredType {
     private final PayloadFormat format;
     private final JavaType type;
     private final Class<?> boxed;
-    private final String name;
+    private final String writing;
+    private final String reading;
     private final ObjectWriter writer;
     private final ObjectReader reader;
     private final Set<PayloadFormat.Kind> proven = ConcurrentHashMap.newKeySet();
@@ -33,7 +34,8 @@ public final class DeclaredType {
         this.format = format;
         this.type = type;
         this.boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
-        this.name = name;
+        this.writing = "write " + name;
+        this.reading = "read " + name;
         this.writer = writerOfReference(mapper, type);
         this.reader = mapper.readerFor(type);
     }
@@ -69,7 +71,7 @@ public final class DeclaredType {
         Encoded encoded = value != null && needsItsClass(value)
                 ? format.encode(value)
                 : format.attempt(
-                        "write " + name,
+                        writing,
                         () -> new Encoded(
                                 PayloadFormat.IDENTIFIER,
                                 AS_DECLARED,
@@ -98,12 +100,12 @@ public final class DeclaredType {
     Object decode(Encoded encoded) throws NotSerializableException {
         if (encoded.serializerId() == PayloadFormat.IDENTIFIER
                 && encoded.manifest().equals(AS_DECLARED)) {
-            return format.<@Nullable Object>attempt("read " + name, () -> reader.readValue(encoded.bytes()));
+            return format.<@Nullable Object>attempt(reading, () -> reader.readValue(encoded.bytes()));
         }
         Object value = format.decode(encoded);
         if (!boxed.isInstance(value)) {
             throw new NotSerializableException(
-                    "cannot read " + name + ": it is a " + value.getClass().getName() + ", not a " + boxed.getName());
+                    "cannot " + reading + ": it is a " + value.getClass().getName() + ", not a " + boxed.getName());
         }
         return value;
     }
