@@ -56,6 +56,7 @@ class DeploymentStatusesTest {
         assertThat(echo.target()).isEqualTo(3);
         assertThat(echo.starting()).isEqualTo(3);
         assertThat(echo.policy()).isEqualTo("ongoing-requests");
+        assertThat(echo.fixed()).isFalse();
         assertThat(echo.decisions()).isNotEmpty();
     }
 

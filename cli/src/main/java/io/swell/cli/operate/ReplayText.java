@@ -81,7 +81,9 @@ public final class ReplayText {
                     each.estimate());
         }
         List<String> lines = new ArrayList<>(table(advice.present(), rows));
-        if (allowsFigures(advice.present())) {
+        if (advice.tried().isEmpty() && allowsFigures(advice.present())) {
+            lines.addAll(List.of("", "No advice: the replay is too far from what really ran."));
+        } else if (allowsFigures(advice.present())) {
             String tried = advice.tried().size() + " other settings";
             lines.add("");
             lines.add(

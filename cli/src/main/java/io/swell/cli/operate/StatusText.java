@@ -105,7 +105,7 @@ final class StatusText {
                     observed.starting(),
                     observed.draining(),
                     observed.pending(),
-                    each.policy(),
+                    Boolean.TRUE.equals(each.fixed()) ? "-" : each.policy(),
                     order(each.order(), zone),
                     each.applied() == null
                             ? "file"

@@ -84,6 +84,19 @@ class OperatorTextTest {
     }
 
     @Test
+    void aFixedNumberOfReplicasHasNoPolicy() {
+        DeploymentView fixed = RecordBuilder.of(DeploymentView.class)
+                .with("name", "orders")
+                .with("policy", "ongoing-requests")
+                .with("health", "healthy")
+                .with("observed", new Observed(3, 0, 0, 0))
+                .with("fixed", true)
+                .build();
+
+        assertThat(StatusText.ofAll(List.of(fixed), BERLIN).get(1)).matches("orders .* 3 +- +file *");
+    }
+
+    @Test
     void statusNamesABottleneckAndDividesTheResponseTime() {
         DeploymentView orders = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")

@@ -78,7 +78,8 @@ final class DeploymentStatuses {
                 specs.applied(config.id()),
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
-                performance(config, scaler.bottleneck(), nowMicros));
+                performance(config, scaler.bottleneck(), nowMicros),
+                config.autoscaling().minReplicas() == config.autoscaling().maxReplicas());
     }
 
     private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {

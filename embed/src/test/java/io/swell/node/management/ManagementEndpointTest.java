@@ -149,7 +149,8 @@ class ManagementEndpointTest {
                         "applied",
                         "explanation",
                         "deadJobs",
-                        "performance");
+                        "performance",
+                        "fixed");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -47,8 +47,8 @@ export function changesText(changes) {
 
 /** @param {Advice} found */
 function summary({ present, suggestions, tried }) {
-  if (present.trust.level === "none") {
-    return present.trust.sentence;
+  if (tried.length === 0) {
+    return "No advice. " + present.trust.sentence;
   }
   return suggestions.length > 0
     ? `The best of ${tried.length} other settings for this load. Choose one for its range and its configuration.`

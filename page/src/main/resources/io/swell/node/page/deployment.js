@@ -324,7 +324,7 @@ export function deployment(name) {
     fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
     say(declare, sentence(status.performance?.cpuAdvice ?? ""));
     state.dataset.state = detail.state ?? "idle";
-    say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · policy ${status.policy}`);
+    say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · ${status.fixed ? "a fixed number" : "policy " + status.policy}`);
     const isShort = status.observed.running < status.target;
     say(outcome, isShort ? `Should have ${plural(status.target, "replica")}, has ${count(status.observed.running)}. ` : `Holds ${plural(status.target, "replica")}. `);
     say(reason, sentence(unbroken(status.explanation.cause)));

@@ -126,6 +126,7 @@
  * @property {Applied | null} applied
  * @property {string} name
  * @property {string} policy
+ * @property {boolean} fixed
  * @property {string} health
  * @property {string} detail
  * @property {number} deadJobs

@@ -78,12 +78,13 @@ export function whatIf(name, drawn) {
   function show(settings) {
     element.hidden = settings === null;
     present = settings?.autoscaling ?? present;
-    if (settings && keys.options.length > 0) {
+    const offered = [...keys.options].map((each) => each.value);
+    if (settings && offered.join() === Object.keys(present).join()) {
       tellPresent(); // another configuration may have been applied
     } else if (settings) {
       fill(keys, ...Object.keys(present).map((key) => h("option", {}, key)));
       fill(policy, ...settings.policies.map((each) => h("option", {}, each)));
-      keys.value = "upscale-delay";
+      keys.value = "upscale-delay" in present ? "upscale-delay" : (Object.keys(present)[0] ?? "");
       edit();
     }
   }
@@ -105,6 +106,9 @@ export function proposal(key, now) {
   const half = Number(digits) / 2;
   if (unit === "s" && half < 1) {
     return half * 1000 + "ms";
+  }
+  if (key === "slo.violations") {
+    return String(Math.min(0.5, Number(digits) * 2));
   }
   return unit ? Math.round(half * 10) / 10 + unit : String(key === "max-replicas" ? Number(digits) * 2 : Number(digits) + 1);
 }

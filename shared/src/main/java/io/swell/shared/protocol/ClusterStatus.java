@@ -51,6 +51,7 @@ public record ClusterStatus(
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
      * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
      * @param performance empty without requests in the last minute, and from a controller of version 0.2
+     * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -73,7 +74,8 @@ public record ClusterStatus(
             Optional<AppliedStatus> applied,
             Optional<Explanation> explanation,
             long deadJobs,
-            Optional<Performance> performance) {
+            Optional<Performance> performance,
+            boolean fixed) {
 
         /** Without dead jobs and performance. */
         public DeploymentStatus(
@@ -117,7 +119,8 @@ public record ClusterStatus(
                     applied,
                     explanation,
                     0,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
         }
 
         /** Without an explanation. */
@@ -224,7 +227,8 @@ public record ClusterStatus(
                     applied,
                     explanation,
                     deadJobs,
-                    performance);
+                    performance,
+                    fixed);
         }
     }
 

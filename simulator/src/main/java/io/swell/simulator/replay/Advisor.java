@@ -96,7 +96,7 @@ public final class Advisor {
     public Advice advise() {
         Played today = confirm(List.of(NO_CHANGE)).get(0);
         Comparison present = replayer.comparison(today.estimate(), today.estimate(), replayer.lateAfter(), "");
-        if (!Objects.requireNonNull(present.trust()).allowsFigures()) {
+        if (!Objects.requireNonNull(present.trust()).allowsAdvice()) {
             return new Advice(present, List.of(), List.of());
         }
         Played base = screen(List.of(NO_CHANGE)).get(0);

@@ -34,6 +34,13 @@ public final class RememberedLoad {
             return part.startMillis() + (long) index * part.stepMillis();
         }
 
+        /** If the controller began within this step, when that was; to the second, as arrivals are counted. */
+        long watchedFromMillis(long knownMillis) {
+            long toMillis = Math.min(knownMillis, fromMillis() + part.stepMillis());
+            long unwatchedMillis = toMillis - fromMillis() - Math.round(amount(Measure.WATCHED) * 1_000);
+            return fromMillis() + Math.max(0, unwatchedMillis) / 1_000 * 1_000;
+        }
+
         double amount(Measure measure) {
             return part.amount(index, measure);
         }
@@ -57,7 +64,9 @@ public final class RememberedLoad {
                 .flatMap(part -> IntStream.range(0, part.steps()).mapToObj(index -> new Step(part, index)))
                 .filter(step -> step.amount(Measure.WATCHED) > 0)
                 .toList();
-        this.startMillis = steps.isEmpty() ? knownMillis : steps.get(0).fromMillis();
+        // Not the start of the first step, which moves when steps become coarse: adaptive would learn from the idle
+        // time.
+        this.startMillis = steps.isEmpty() ? knownMillis : steps.get(0).watchedFromMillis(knownMillis);
         float[] none = {};
         this.fine = history.replays().stream()
                 .findFirst()
@@ -167,10 +176,21 @@ public final class RememberedLoad {
 
     private RealRun ran() {
         return new RealRun(
-                steps.isEmpty() ? 0 : (int) Math.round(steps.get(0).mean(Measure.TARGET)),
+                steps.isEmpty() ? 0 : firstTarget(steps.get(0)),
                 total(Measure.RUNNING) + total(Measure.STARTING) + total(Measure.DRAINING),
                 Math.min(1, total(Measure.LATE) / Math.max(1, total(Measure.ARRIVALS))),
                 0);
+    }
+
+    /** The target at the start: the mean of the first step, less the replicas that were ordered later in it. */
+    private int firstTarget(Step first) {
+        double addedSeconds = fine.starts().stream()
+                .mapToDouble(start -> seconds(start.second() * 1_000 - start.millis()))
+                .filter(ordered -> ordered > 1 && ordered < to(first))
+                .map(ordered -> to(first) - ordered)
+                .sum();
+        return (int)
+                Math.max(0, Math.round((first.amount(Measure.TARGET) - addedSeconds) / first.amount(Measure.WATCHED)));
     }
 
     private double total(Measure measure) {
@@ -178,7 +198,7 @@ public final class RememberedLoad {
     }
 
     private double from(Step step) {
-        return seconds(step.fromMillis());
+        return Math.max(0, seconds(step.fromMillis()));
     }
 
     private double to(Step step) {

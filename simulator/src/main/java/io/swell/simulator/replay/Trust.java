@@ -30,6 +30,11 @@ public record Trust(String level, String sentence) {
     /** If the real share of late requests is this far from every draw, the model misses a cause. */
     private static final double USELESS_LATE = 0.05;
 
+    /** The same for the cost. */
+    private static final double USELESS_COST = 0.25;
+
+    private static final String FAR_OFF = "Far off";
+
     /**
      * Judges the replay of the present settings.
      *
@@ -57,12 +62,14 @@ public record Trust(String level, String sentence) {
         if (ranLate == null) {
             return say(
                     ROUGH,
-                    "Partly checked: the replay is %.0f %% off the real cost, but real late requests are counted only with slo.wait%s.",
+                    "%s: the replay is %.0f %% off the real cost; real late requests are counted only with slo.wait%s.",
+                    costError > USELESS_COST ? FAR_OFF : "Partly checked",
                     100 * costError,
                     start);
         }
         Estimate.Range range = Objects.requireNonNull(replayed.lateRange());
-        if (isUnchanged && Math.max(ranLate - range.high(), range.low() - ranLate) > USELESS_LATE) {
+        boolean missesLate = Math.max(ranLate - range.high(), range.low() - ranLate) > USELESS_LATE;
+        if (isUnchanged && missesLate) {
             return say(
                     NONE,
                     "This load cannot tell: %.1f %% of the requests were late, but %.1f %% in the replay, which leaves out overloaded machines, full nodes, timeouts and manual orders.",
@@ -74,7 +81,7 @@ public record Trust(String level, String sentence) {
         return say(
                 isGood ? GOOD : ROUGH,
                 "%s: the replay is %.1f points off the real late requests and %.0f %% off the real cost, so expect as much for other settings%s%s.",
-                isGood ? "Close" : "Rough",
+                isGood ? "Close" : missesLate || costError > USELESS_COST ? FAR_OFF : "Rough",
                 100 * lateError,
                 100 * costError,
                 isGood || isUnchanged ? "" : ", unless the deployment had other settings then",
@@ -92,6 +99,11 @@ public record Trust(String level, String sentence) {
     /** Whether figures about other settings mean anything. */
     public boolean allowsFigures() {
         return !level.equals(NONE);
+    }
+
+    /** Whether settings may be recommended: the error of a replay that is far off exceeds what they would gain. */
+    public boolean allowsAdvice() {
+        return allowsFigures() && !sentence.startsWith(FAR_OFF);
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation would be a dependency of its own

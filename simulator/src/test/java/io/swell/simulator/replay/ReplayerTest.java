@@ -29,6 +29,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays the history that a controller would have of some bursts. The truth is a simulation with every request. */
 class ReplayerTest {
@@ -87,6 +89,10 @@ class ReplayerTest {
     }
 
     private static HistoryAnswer history(int seconds, double late, int handles) {
+        return history(START, seconds, late, handles);
+    }
+
+    private static HistoryAnswer history(long start, int seconds, double late, int handles) {
         ClusterHistory history = new ClusterHistory();
         List<Double> replicas = truth(PRESENT).replicas();
         ServiceTally served = new ServiceTally();
@@ -96,7 +102,7 @@ class ReplayerTest {
             while (next < BURSTS.size() && BURSTS.arrival(next) < second + 1) {
                 served.count(ECHO, (long) (BURSTS.service(next++) * 1e9));
             }
-            long from = START + second * 1_000L;
+            long from = start + second * 1_000L;
             int running = second < SECONDS ? (int) Math.round(replicas.get(second)) : 1;
             DeploymentSample sample = new DeploymentSample(
                     ECHO,
@@ -109,13 +115,15 @@ class ReplayerTest {
                     from + 1_000,
                     List.of(sample),
                     List.of(new ClusterSample.Arrivals(ECHO, from, from + 1_000, next - first, handles)),
-                    Map.of(ECHO, List.of(second < SECONDS + 120 ? COLD_START : Duration.ofMinutes(1)))));
+                    second < 30
+                            ? Map.of()
+                            : Map.of(ECHO, List.of(second < SECONDS + 120 ? COLD_START : Duration.ofMinutes(1)))));
             history.add(new HistoryCommand.Served(1_000, served.take()));
         }
         return new HistoryAnswer(
                 history.knownMillis(),
-                START,
-                START,
+                start,
+                start,
                 history.all(ECHO),
                 true,
                 history.replay(ECHO).stream().toList());
@@ -155,6 +163,23 @@ class ReplayerTest {
         assertThat(later.lateRange()).isEqualTo(atOnce.lateRange());
         assertThat(later.late()).isEqualTo(atOnce.late());
         assertThat(later.replicaSeconds() - atOnce.replicaSeconds()).isCloseTo(600, withinPercentage(5));
+    }
+
+    /** Five minutes later the history has steps of 20 s, of which the first began before the controller did. */
+    @ParameterizedTest
+    @ValueSource(longs = {2_000, 18_000})
+    void adaptiveGetsTheSameAnswerFiveMinutesLater(long millisIntoStep) {
+        DeploymentConfig adaptive = changed(Map.of("policy", "adaptive"));
+
+        Estimate atOnce = replayer(history(START + millisIntoStep, SECONDS, 0, 1), true)
+                .compare(adaptive, "")
+                .changed();
+        Estimate later = replayer(history(START + millisIntoStep, SECONDS + 300, 0, 1), true)
+                .compare(adaptive, "")
+                .changed();
+
+        assertThat(later.lateRange()).isEqualTo(atOnce.lateRange());
+        assertThat(later.late()).isEqualTo(atOnce.late());
     }
 
     @Test
@@ -200,6 +225,14 @@ class ReplayerTest {
     void unexplainedLateRequestsCannotTellUnlessTheSettingsChanged() {
         assertThat(trust(replayer(history(SECONDS, 0.9), true)).level()).isEqualTo(Trust.NONE);
         assertThat(trust(replayer(history(SECONDS, 0.9), false)).level()).isEqualTo(Trust.ROUGH);
+    }
+
+    @Test
+    void advisesNothingFromAReplayThatIsFarOff() {
+        Advice advice = new Advisor(replayer(history(SECONDS, 0.9), false)).advise();
+
+        assertThat(Objects.requireNonNull(advice.present().trust()).sentence()).startsWith("Far off");
+        assertThat(advice.suggestions()).isEmpty();
     }
 
     @Test

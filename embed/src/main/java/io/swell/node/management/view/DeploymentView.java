@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the parts of {@code reason}
  * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
  * @param performance response time and bottleneck; null without requests in the last minute
+ * @param fixed whether it has a fixed number of replicas; null in answers of versions before 0.3
  */
 public record DeploymentView(
         String name,
@@ -47,7 +48,8 @@ public record DeploymentView(
         @Nullable Applied applied,
         Explanation explanation,
         @Nullable Long deadJobs,
-        @Nullable Performance performance) {
+        @Nullable Performance performance,
+        @Nullable Boolean fixed) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -151,7 +153,8 @@ public record DeploymentView(
                 status.applied().map(Applied::of).orElse(null),
                 status.explanation().orElse(Explanation.unknown(status.reason())),
                 status.deadJobs(),
-                status.performance().orElse(null));
+                status.performance().orElse(null),
+                status.fixed());
     }
 
     private static String health(DeploymentStatus status) {

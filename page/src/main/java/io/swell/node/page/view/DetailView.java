@@ -3,6 +3,7 @@ package io.swell.node.page.view;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.input.DurationText;
 import java.util.LinkedHashMap;
@@ -37,24 +38,61 @@ public record DetailView(
 
         public static Settings of(DeploymentConfig config) {
             AutoscalingConfig autoscaling = config.autoscaling();
-            Map<String, String> values = new LinkedHashMap<>();
-            autoscaling
-                    .backlog()
-                    .drainWithin()
-                    .ifPresent(time -> values.put("backlog.drain-within", DurationText.of(time)));
-            values.put("target-ongoing-requests", number(autoscaling.targetOngoingRequests()));
-            values.put("upscale-delay", DurationText.of(autoscaling.upscaleDelay()));
-            values.put("downscale-delay", DurationText.of(autoscaling.downscaleDelay()));
-            values.put("look-back-period", DurationText.of(autoscaling.lookBackPeriod()));
+            Map<String, String> values = ofPolicy(autoscaling);
             values.put("min-replicas", Integer.toString(autoscaling.minReplicas()));
             values.put("max-replicas", Integer.toString(autoscaling.maxReplicas()));
-            values.put("slo.wait", autoscaling.sloWait().map(DurationText::of).orElse("null"));
+            values.putIfAbsent(
+                    "slo.wait", autoscaling.sloWait().map(DurationText::of).orElse("null"));
             values.put("policy", autoscaling.policy());
             return new Settings(
                     config.maxOngoingRequests(),
                     autoscaling.sloWait().map(wait -> wait.toNanos() / 1e9).orElse(null),
                     values,
                     AutoscalingPolicy.names());
+        }
+
+        /** The main keys that the deployment's policy reads. A custom policy may read any. */
+        private static Map<String, String> ofPolicy(AutoscalingConfig config) {
+            Map<String, String> values = new LinkedHashMap<>();
+            String target = number(config.targetOngoingRequests());
+            switch (config.policy()) {
+                case AutoscalingConfig.ADAPTIVE -> {
+                    config.sloWait().ifPresent(wait -> values.put("slo.wait", DurationText.of(wait)));
+                    values.put("slo.violations", number(config.slo().violations()));
+                }
+                case BacklogConfig.POLICY -> {
+                    values.put(
+                            "backlog.drain-within",
+                            config.backlog().drainWithin().map(DurationText::of).orElse("null"));
+                    putDelays(values, config);
+                }
+                case "panic-window" -> {
+                    values.put("target-ongoing-requests", target);
+                    values.put(
+                            "panic-window.stable-window",
+                            DurationText.of(config.panicWindow().stableWindow()));
+                    values.put(
+                            "panic-window.panic-threshold",
+                            number(config.panicWindow().panicThreshold()));
+                }
+                case "target-tracking" -> {
+                    values.put("target-ongoing-requests", target);
+                    values.put(
+                            "target-tracking.sync-period",
+                            DurationText.of(config.targetTracking().syncPeriod()));
+                }
+                default -> {
+                    values.put("target-ongoing-requests", target);
+                    putDelays(values, config);
+                }
+            }
+            return values;
+        }
+
+        private static void putDelays(Map<String, String> values, AutoscalingConfig config) {
+            values.put("upscale-delay", DurationText.of(config.upscaleDelay()));
+            values.put("downscale-delay", DurationText.of(config.downscaleDelay()));
+            values.put("look-back-period", DurationText.of(config.lookBackPeriod()));
         }
 
         private static String number(double value) {
