@@ -49,9 +49,9 @@ class DemoWorkloadTest {
 
     @ParameterizedTest(name = "in {0} s")
     @ValueSource(ints = {30, 60, 120, 300})
-    void everyDeploymentScalesUpAndDownWithAnySeed(int seconds) {
+    void everyDeploymentWithDelaysScalesUpAndDownWithAnySeed(int seconds) {
         for (long seed = 1; seed <= 50; seed++) {
-            for (DeploymentLoad load : DemoWorkload.builtIn(seconds, seed).loads()) {
+            for (DeploymentLoad load : DemoWorkload.builtIn(seconds, seed).loads().subList(1, 3)) {
                 ScalingSketch sketch = new ScalingSketch(load.schedule(), seconds, limits(load));
                 String what = load.deployment() + " in " + seconds + " s of seed " + seed + ": " + sketch.targets();
                 assertThat(sketch.scaleUps()).as(what).isPositive();

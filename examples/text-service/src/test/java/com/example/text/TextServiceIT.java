@@ -140,6 +140,8 @@ class TextServiceIT {
                                         "akka.cluster.roles.0=" + role,
                                         "akka.cluster.seed-nodes.0=akka://text-service@127.0.0.1:" + seedPort,
                                         "akka.remote.artery.canonical.port=0",
+                                        // The policy for slo.wait keeps replicas for minutes.
+                                        "swell.deployments.corrector.autoscaling.policy=ongoing-requests",
                                         "swell.deployments.corrector.autoscaling.look-back-period=2s",
                                         "swell.deployments.corrector.autoscaling.upscale-delay=1s",
                                         "swell.deployments.corrector.autoscaling.downscale-delay=4s"),
