@@ -51,7 +51,8 @@ class DemoWorkloadTest {
     @ValueSource(ints = {30, 60, 120, 300})
     void everyDeploymentWithDelaysScalesUpAndDownWithAnySeed(int seconds) {
         for (long seed = 1; seed <= 50; seed++) {
-            for (DeploymentLoad load : DemoWorkload.builtIn(seconds, seed).loads().subList(1, 3)) {
+            for (DeploymentLoad load :
+                    DemoWorkload.builtIn(seconds, seed).loads().subList(1, 3)) {
                 ScalingSketch sketch = new ScalingSketch(load.schedule(), seconds, limits(load));
                 String what = load.deployment() + " in " + seconds + " s of seed " + seed + ": " + sketch.targets();
                 assertThat(sketch.scaleUps()).as(what).isPositive();

@@ -114,7 +114,7 @@ class AdaptivePolicyTest {
         play(timeline.load(90), 4_800, 4_830);
 
         assertThat(timeline.state().target()).isBetween(before, 30);
-        assertThat(DecisionText.of(timeline.state().explain())).contains(" expected in 300 s");
+        assertThat(DecisionText.of(timeline.state().explain())).contains(" starts in 300 s");
     }
 
     private static void play(Timeline timeline, int fromSecond, int toSecond) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LearnedMemoryTest {
 
     /** Part of the reason while no request was late. */
-    private static final String NONE_LATE = "; 0.0 % late";
+    private static final String NONE_LATE = "; 0.0 % waited";
 
     private final ControllerFixture cluster = new ControllerFixture(
             """

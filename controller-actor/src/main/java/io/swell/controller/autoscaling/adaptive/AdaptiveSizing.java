@@ -42,7 +42,10 @@ public final class AdaptiveSizing {
     /** A replica that a candidate orders serves one to two parts later: one cold start on average. */
     private static final double PART_COLD_STARTS = 2 / 3.0;
 
-    /** A new deployment first fills up, which says nothing about its load: late requests do not count and it does not shrink. */
+    /**
+     * A new deployment first fills up, so it does not shrink. The candidates' late requests do count: a burst that came once may come
+     * again, and those that missed it must not look safe.
+     */
     private static final double WARM_UP_SECONDS = 60;
 
     private static final int MOST_SAVED_BYTES = 300;
@@ -113,7 +116,7 @@ public final class AdaptiveSizing {
         }
         boolean isWarmingUp = now < Math.max(WARM_UP_SECONDS, coldStart.seconds());
         int fewest = isWarmingUp ? warmReplicas : 1;
-        play(interval, fewest, !isWarmingUp, kept);
+        play(interval, fewest, kept);
         choiceAge = isWarmingUp ? 0 : choiceAge + interval.seconds();
         if (choiceAge >= CHOICE_SECONDS) {
             choiceAge = 0;
@@ -123,12 +126,12 @@ public final class AdaptiveSizing {
         return target.move(Math.max(fewest, wanted), now);
     }
 
-    private void play(Interval interval, int fewest, boolean countsLate, double kept) {
+    private void play(Interval interval, int fewest, double kept) {
         partAge += interval.seconds();
         boolean beginsPart = partAge >= PART_COLD_STARTS * coldStart.seconds();
         partAge = beginsPart ? 0 : partAge;
         for (Candidate each : candidates) {
-            each.observe(interval, now, fewest, beginsPart, countsLate, kept);
+            each.observe(interval, now, fewest, beginsPart, kept);
         }
         seconds = seconds * kept + interval.seconds();
         arrivals = arrivals * kept + interval.arrivals();
@@ -159,16 +162,21 @@ public final class AdaptiveSizing {
         return cheapest == null ? safest : cheapest;
     }
 
-    /** For example "sized for 53 requests, 41 expected in 12 s; 0.3 % late, 1.0 % allowed by slo.violations". */
+    /**
+     * For example "sized for 53 requests at once, the peak of the last hour plus a reserve of 7; a replica starts in 12 s;
+     * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
+     */
     public String sentence() {
-        double share = arrivals == 0 ? 0 : late / arrivals;
+        long reserve = Math.round(followed.level()) - Math.round(followed.peak().highest());
         return String.format(
                 Locale.ROOT,
-                "sized for %.0f requests, %.0f expected in %.0f s; %.1f %% late, %.1f %% allowed by slo.violations",
+                "sized for %.0f requests at once, the %s%s; a replica starts in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
                 followed.level(),
-                forecast.expected(),
+                followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour",
+                reserve > 0 ? " plus a reserve of " + reserve : "",
                 coldStart.seconds(),
-                100 * share,
+                arrivals == 0 ? 0 : 100 * late / arrivals,
+                now < MEMORY_SECONDS ? "since the start" : "in about the last hour",
                 100 * promisedShare);
     }
 

@@ -44,10 +44,9 @@ final class Candidate {
     /**
      * @param fewest lower limit of its replicas now
      * @param beginsPart whether another part of a cold start begins
-     * @param countsLate whether late requests count
      * @param kept share of earlier observations that still counts
      */
-    void observe(Interval interval, double now, int fewest, boolean beginsPart, boolean countsLate, double kept) {
+    void observe(Interval interval, double now, int fewest, boolean beginsPart, double kept) {
         int ready = Math.min(least, leastBefore);
         double slots = (double) ready * sizing.slots();
         double inSystem = demand.inService() + backlog;
@@ -59,13 +58,17 @@ final class Candidate {
         double services = Math.min(1, interval.seconds() / demand.serviceSeconds());
         backlog = Math.max(0, backlog + (demand.inService() - served) * services);
         cost = cost * kept + Math.max(replicas, served / sizing.slots()) * interval.seconds();
-        late = late * kept + (countsLate && sizing.isLate(waiting, ready) ? interval.arrivals() : 0);
+        late = late * kept + (sizing.isLate(waiting, ready) ? interval.arrivals() : 0);
     }
 
     /** Requests it has slots for. */
     double level() {
         double highest = peak.highest();
         return highest + errors * forecast.usualError(highest);
+    }
+
+    Peak peak() {
+        return peak;
     }
 
     /** Requests that would have waited too long. */

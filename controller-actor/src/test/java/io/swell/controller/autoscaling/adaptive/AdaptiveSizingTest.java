@@ -2,6 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,12 +110,25 @@ class AdaptiveSizingTest {
     }
 
     @Test
-    void theReasonNamesSlotsExpectedRequestsAndLateShare() {
+    void theReasonSaysWhatEachNumberIsAndOverWhichTime() {
         Played played = new Played(WAIT, LATE, SLOTS, 8, 10, 8).play(1_800, now -> 20);
 
         assertThat(played.sizing.sentence())
                 .matches(
-                        "sized for \\d\\d requests, \\d\\d expected in \\d+ s; 0\\.\\d % late, 1\\.0 % allowed by slo\\.violations");
+                        "sized for \\d\\d requests at once, the (highest forecast of the last 2 min|peak of the last hour)( plus a reserve of \\d+)?;"
+                                + " a replica starts in \\d+ s; 0\\.\\d % waited longer than slo\\.wait since the start, 1\\.0 % may");
+    }
+
+    @Test
+    void aBurstInTheFirstMinuteIsAWarningToo() {
+        double late = LongStream.rangeClosed(1, 20)
+                .mapToDouble(seed -> new Played(0.5, 0.01, 5, 7, 10, seed)
+                        .play(3_600, now -> 12 + 10 * Math.sin(now / 300) + (now % 900 < 60 ? 25 : 0))
+                        .lateShare())
+                .average()
+                .orElseThrow();
+
+        assertThat(late).isLessThan(0.01);
     }
 
     @Test
