@@ -1,4 +1,4 @@
-/** Benches of node pools, with the provider {@code processes}. */
+/** Internal. Benches of node pools, with the provider {@code processes}. */
 @NullMarked
 package io.swell.bench.nodes;
 
