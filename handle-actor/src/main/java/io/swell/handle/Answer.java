@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The future of one call. If the caller completes it itself, it no longer waits for the answer. */
 final class Answer<T> extends CompletableFuture<T> {
@@ -20,14 +21,17 @@ final class Answer<T> extends CompletableFuture<T> {
         });
     }
 
-    /** Completes with what this supplies or throws. */
-    void arrive(Supplier<T> response) {
+    /** Completes with what this supplies or throws. Returns a response that the caller no longer takes. */
+    @Nullable
+    T arrive(Supplier<T> response) {
         arrived = true;
         try {
-            complete(response.get());
+            T value = response.get();
+            return complete(value) ? null : value;
         } catch (Throwable e) {
             completeExceptionally(
                     new CompletionException(e)); // the form in which stages report failures to dependent ones
+            return null;
         }
     }
 }

@@ -6,12 +6,17 @@ import akka.actor.typed.javadsl.AskPattern;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.MethodCall;
+import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
+import io.swell.shared.transport.StreamReader;
+import java.io.NotSerializableException;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +122,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @param timeout positive; at most 30 days
      */
     public CompletionStage<Res> call(Req request, Duration timeout) {
-        return call(request, timeout, CallContext.ofCall(), CallOptions.defaults());
+        return call(request, timeout, CallContext.ofCall(), CallOptions.defaults(), responseType);
     }
 
     /**
@@ -126,16 +132,68 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @param requestId 1 to 128 visible ASCII characters without spaces; need not be unique
      */
     public CompletionStage<Res> call(Req request, Duration timeout, String requestId) {
-        return call(request, timeout, CallContext.ofCall(requestId), CallOptions.defaults());
+        return call(request, timeout, CallContext.ofCall(requestId), CallOptions.defaults(), responseType);
     }
 
     /** Calls the deployment with options, such as a priority. */
     public CompletionStage<Res> call(CallOptions options, Req request) {
-        CallContext context = options.requestId == null ? CallContext.ofCall() : CallContext.ofCall(options.requestId);
-        return call(request, Objects.requireNonNullElse(options.timeout, defaultTimeout), context, options);
+        return call(request, timeoutOf(options), contextOf(options), options, responseType);
     }
 
-    private CompletionStage<Res> call(Req request, Duration timeout, CallContext context, CallOptions options) {
+    /**
+     * Calls a handler that answers with a {@code Flow.Publisher} or a {@code Source} of this handle's responses. Each subscriber
+     * makes a call of its own, which keeps its slot until the stream ends. Timeout and retries apply until the handler has
+     * answered. Errors are {@link RequestFailure}s. Subscribers run on the system's default dispatcher.
+     */
+    public Flow.Publisher<Res> stream(Req request) {
+        return stream(CallOptions.defaults(), request);
+    }
+
+    /** The same with options. */
+    public Flow.Publisher<Res> stream(CallOptions options, Req request) {
+        DeclaredType any = PayloadFormat.get(system).any();
+        StreamCall call = new StreamCall(any.of(Objects.requireNonNull(request, "a request must not be null")));
+        return stream(options, call, new StreamFormat.Content<Res>() {
+            @Override
+            public Res element(TypedValue element) throws NotSerializableException {
+                return typed(Objects.requireNonNull(element.as(any)), "", responseType);
+            }
+
+            @Override
+            public Throwable error(@Nullable Object response, @Nullable Throwable failure) {
+                return failure != null ? failure : new IllegalStateException("not a part of a stream: " + response);
+            }
+        });
+    }
+
+    /**
+     * Sends a request whose response opens a stream.
+     *
+     * @hidden
+     */
+    public <T> Flow.Publisher<T> stream(CallOptions options, Object request, StreamFormat.Content<T> content) {
+        Duration timeout = checked(timeoutOf(options));
+        return subscriber -> {
+            Objects.requireNonNull(subscriber, "a subscriber must not be null");
+            CallContext context = contextOf(options);
+            StreamReader.start(
+                    system,
+                    call(request, timeout, context, options, Object.class).toCompletableFuture(),
+                    new StreamFormat<>(deployment, context.requestId(), content),
+                    subscriber);
+        };
+    }
+
+    private Duration timeoutOf(CallOptions options) {
+        return Objects.requireNonNullElse(options.timeout, defaultTimeout);
+    }
+
+    private static CallContext contextOf(CallOptions options) {
+        return options.requestId == null ? CallContext.ofCall() : CallContext.ofCall(options.requestId);
+    }
+
+    private <T> CompletionStage<T> call(
+            Object request, Duration timeout, CallContext context, CallOptions options, Class<T> expected) {
         Objects.requireNonNull(request, "a request must not be null");
         ParentRequest parent = options.isDetached ? null : ParentRequest.current();
         Duration wait =
@@ -158,18 +216,19 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                 wait.plus(ASK_MARGIN),
                 system.scheduler());
         Runnable cancel = () -> handle.tell(new HandleCommand.Cancel(ticket));
-        Answer<Res> answer = new Answer<>(cancel);
+        Answer<T> answer = new Answer<>(cancel);
         if (parent != null) {
             parent.adopt(answer, cancel);
         }
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
-                (arrived, error) -> answer.arrive(() -> response(arrived, error, context.requestId())),
+                (arrived, error) -> StreamReader.discard(
+                        answer.arrive(() -> response(arrived, error, context.requestId(), expected)), system),
                 code -> HandleThreads.runAfterTurn(code, system.executionContext()));
         return answer;
     }
 
-    private CompletionStage<Res> failed(RequestOutcome.Failure why, CallContext context) {
+    private <T> CompletionStage<T> failed(RequestOutcome.Failure why, CallContext context) {
         return CompletableFuture.failedFuture(new RequestFailure(why, context.requestId()));
     }
 
@@ -221,9 +280,10 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         return outcome instanceof RequestOutcome.Failure failure ? failure.message() : null;
     }
 
-    private Res response(@Nullable RequestOutcome outcome, @Nullable Throwable error, String requestId) {
+    private <T> T response(
+            @Nullable RequestOutcome outcome, @Nullable Throwable error, String requestId, Class<T> expected) {
         if (outcome instanceof RequestOutcome.Completed completed) {
-            return typed(completed.response(), requestId);
+            return typed(completed.response(), requestId, expected);
         }
         if (outcome instanceof RequestOutcome.Failure failure) {
             throw new RequestFailure(failure, requestId);
@@ -237,17 +297,17 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                 requestId);
     }
 
-    private Res typed(Object response, String requestId) {
-        if (!responseType.isInstance(response)) {
+    private <T> T typed(Object response, String requestId, Class<T> expected) {
+        if (!expected.isInstance(response)) {
             throw new RequestFailure(
                     new RequestOutcome.HandlerFailed(
                             deployment,
                             ClassCastException.class.getName(),
                             "it answered with " + response.getClass().getName() + ", its caller expects "
-                                    + responseType.getName()),
+                                    + expected.getName()),
                     requestId);
         }
-        return responseType.cast(response);
+        return expected.cast(response);
     }
 
     /** {@code Integer.class} for {@code int.class}, since responses are objects. */

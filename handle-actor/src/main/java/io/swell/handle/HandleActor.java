@@ -30,7 +30,9 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
+import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
+import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,6 +168,11 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 dispatcher.cancel(call, now);
             }
         } else if (command instanceof RequestCompleted reply) {
+            if (reply.streaming()
+                    && !replies.isAwaited(reply.requestId())
+                    && replicaMessages.read(reply.response()) instanceof Completed unread) {
+                StreamReader.discard(unread.response(), getContext().getSystem());
+            }
             expect(reply.requestId(), replies.completed(reply, () -> replicaMessages.read(reply.response()), now));
         } else if (command instanceof RequestFailed reply) {
             HandleLog.handlerFailed(id, reply);

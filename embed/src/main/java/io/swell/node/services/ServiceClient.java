@@ -1,14 +1,18 @@
 package io.swell.node.services;
 
+import akka.stream.javadsl.JavaFlowSupport;
+import akka.stream.javadsl.Source;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
+import io.swell.handle.StreamFormat;
 import io.swell.service.ServiceMethod;
 import io.swell.service.running.MethodFormat;
 import io.swell.service.running.ServiceFormat;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.Thrown;
 import java.io.NotSerializableException;
@@ -19,10 +23,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +83,10 @@ public final class ServiceClient implements InvocationHandler {
             return runHere(proxy, called, arguments);
         }
         CallOptions ofMethod = method.method().isIdempotent() ? options.asIdempotent() : options;
+        if (method.method().kind() == ServiceMethod.Kind.STREAM) {
+            Flow.Publisher<Object> stream = handle.stream(ofMethod, method.call(arguments), contentOf(method));
+            return called.getReturnType() == Source.class ? JavaFlowSupport.Source.fromPublisher(stream) : stream;
+        }
         CompletableFuture<Object> call =
                 handle.call(ofMethod, method.call(arguments)).toCompletableFuture();
         return method.method().kind() == ServiceMethod.Kind.BLOCKING ? await(call, method) : later(call, method);
@@ -144,6 +154,28 @@ public final class ServiceClient implements InvocationHandler {
         });
         unused = result.whenComplete((value, failure) -> call.cancel(false));
         return result;
+    }
+
+    private StreamFormat.Content<Object> contentOf(MethodFormat method) {
+        return new StreamFormat.Content<>() {
+            @Override
+            public Object element(TypedValue element) throws NotSerializableException {
+                return Objects.requireNonNull(method.result(new ServiceCall.Returned(element)));
+            }
+
+            @Override
+            public Throwable error(@Nullable Object response, @Nullable Throwable failure) {
+                try {
+                    result(method, response, failure);
+                } catch (Throwable thrown) {
+                    return thrown;
+                }
+                return new RequestFailure(new HandlerFailed(
+                        handle.deployment(),
+                        HandlerFailed.RESPONSE_UNREADABLE,
+                        "the replica's method returns no stream"));
+            }
+        };
     }
 
     /** Returns or throws what the method did. */

@@ -38,6 +38,12 @@ public final class ReplicaReplies {
         return true;
     }
 
+    /** Whether a caller waits for the reply with this id. */
+    public boolean isAwaited(long requestId) {
+        Attempt attempt = ongoing.attempts.find(requestId);
+        return attempt != null && attempt.isOpen();
+    }
+
     public boolean failed(RequestFailed reply, long now) {
         Attempt attempt = ongoing.attempts.find(reply.requestId());
         if (attempt == null) {

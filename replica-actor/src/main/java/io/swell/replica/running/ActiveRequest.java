@@ -28,6 +28,13 @@ final class ActiveRequest extends WorkContext {
         return execute;
     }
 
+    void runWithin(Runnable code) {
+        within(() -> {
+            code.run();
+            return this;
+        });
+    }
+
     @Override
     public CallChain chainTo(DeploymentId called) {
         return graph.add(execute.chain().through(replica().deployment().name()), called.name(), nanoTime.getAsLong());

@@ -125,13 +125,17 @@ public final class Answers {
         if (failure instanceof UnreadableRequest) {
             return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, inLine);
         }
-        traces.next(nanoTime.getAsLong()).ifPresent(leftOut -> log.handlerFailed(execute.context(), leftOut, failure));
+        logFailure(execute, failure);
         Optional<Thrown> thrown = execute.method().isEmpty() ? Optional.empty() : Optional.of(Thrown.of(failure));
         return channel.answer(
                 new RequestFailed(
                         execute.requestId(), Failures.type(failure), Failures.message(failure), inLine, false, thrown),
                 execute.replyTo(),
                 whenSent);
+    }
+
+    void logFailure(Execute execute, Throwable failure) {
+        traces.next(nanoTime.getAsLong()).ifPresent(leftOut -> log.handlerFailed(execute.context(), leftOut, failure));
     }
 
     /** The replica stops before the request has ended. */

@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.Reconfigurable;
@@ -10,10 +11,16 @@ import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.DeclaredType;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.MethodCall;
+import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.timer.SameThread;
+import io.swell.shared.transport.OutgoingStream;
+import java.io.NotSerializableException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +47,7 @@ final class GuardedHandler {
     private final CallingThread thread;
     private final JsonCalls jsonCalls;
     private final Consumer<Config> reconfigured;
+    private final ActorSystem<?> system;
     private boolean stopCalled;
 
     /** A request of the wrong class fails with a {@code ClassCastException}. */
@@ -54,6 +62,7 @@ final class GuardedHandler {
         this.handler = (RequestHandler<Object, Object>) handler;
         this.thread = thread;
         this.jsonCalls = jsonCalls;
+        this.system = jsonCalls.system();
         this.reconfigured = reconfigured;
     }
 
@@ -95,6 +104,8 @@ final class GuardedHandler {
     private @Nullable CompletionStage<?> answer(Object request, RequestContext context) throws Exception {
         if (handler instanceof MethodHandler) {
             return handler.handle(request, context);
+        } else if (request instanceof StreamCall call) {
+            return stream(call, context);
         } else if (request instanceof JsonMethodCall) {
             return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(NO_SERVICE));
         } else if (request instanceof MethodCall) {
@@ -103,6 +114,23 @@ final class GuardedHandler {
         return request instanceof JsonCall call
                 ? jsonCalls.answer(call, handler, context)
                 : handler.handle(request, context);
+    }
+
+    private @Nullable CompletionStage<?> stream(StreamCall call, RequestContext context) throws Exception {
+        DeclaredType any = PayloadFormat.get(system).any();
+        Object request;
+        try {
+            request = Objects.requireNonNull(call.request().as(any));
+        } catch (NotSerializableException e) {
+            throw new UnreadableRequest(e);
+        }
+        CompletionStage<Object> answer = handler.handle(request, context);
+        return answer == null
+                ? null
+                : answer.thenApplyAsync(
+                        it -> new OutgoingStream(
+                                OutgoingStream.publisherOf(it, system), any, thrown -> Optional.empty()),
+                        SameThread.INSTANCE);
     }
 
     private static @Nullable String problem(Outcome outcome) {

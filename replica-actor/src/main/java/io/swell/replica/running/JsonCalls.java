@@ -30,6 +30,10 @@ final class JsonCalls {
         this.typesOf = typesOf;
     }
 
+    ActorSystem<?> system() {
+        return system;
+    }
+
     /** Passes on a stage or response that is null, so that it fails as in other calls. */
     @Nullable
     CompletionStage<?> answer(JsonCall call, RequestHandler<Object, Object> handler, RequestContext context)

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.stream.SinkRef;
 import akka.stream.SourceRef;
 import akka.stream.StreamRefResolver;
+import io.swell.shared.protocol.service.StreamCall;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -54,6 +55,9 @@ final class ResponseStreams {
 
     /** The actors at this end of the streams. Each ends with its stream, or when nobody has subscribed to it in time. */
     static Set<ActorRef<Void>> of(@Nullable Object response, ActorSystem<?> system) {
+        if (response instanceof StreamCall.Opened opened) {
+            return Set.of(opened.sender().narrow());
+        }
         try {
             return response != null && MAY_HOLD.get(response.getClass()) ? search(response, system) : Set.of();
         } catch (IllegalAccessException | RuntimeException | LinkageError e) {

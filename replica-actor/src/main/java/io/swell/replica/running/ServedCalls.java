@@ -12,7 +12,11 @@ import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
+import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
+import io.swell.shared.transport.OutgoingStream;
+import io.swell.shared.transport.StreamReader;
+import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +38,8 @@ final class ServedCalls implements Work {
     private record RequestEnded(ActiveRequest request, Outcome outcome) implements ReplicaCommand.Local {}
 
     private record StreamEnded(ActorRef<Void> actor) implements ReplicaCommand.Local {}
+
+    private record StreamFailed(Execute execute, Throwable failure) implements ReplicaCommand.Local {}
 
     /** Callbacks for an abandoned request run on another thread if the replica's is blocked for so long. */
     private static final Duration BLOCKED = Duration.ofMillis(50);
@@ -101,6 +107,8 @@ final class ServedCalls implements Work {
         } else if (message instanceof StreamEnded stream) {
             requests.streamEnded(stream.actor()).forEach(request -> answers.streamsEnded(request.execute()));
             useFreeSlots();
+        } else if (message instanceof StreamFailed stream) {
+            answers.logFailure(stream.execute(), stream.failure());
         } else if (message instanceof DeclineSlot declined) {
             line.decline(declined.handle());
             useFreeSlots();
@@ -176,7 +184,8 @@ final class ServedCalls implements Work {
         return request;
     }
 
-    private void end(ActiveRequest request, Outcome outcome) {
+    private void end(ActiveRequest request, Outcome ended) {
+        Outcome outcome = ended.value() instanceof OutgoingStream stream ? open(stream, request) : ended;
         boolean streaming = keepsSlotForStreams(request, outcome);
         if (!streaming && !requests.end(request)) {
             return;
@@ -191,6 +200,21 @@ final class ServedCalls implements Work {
         if (!answers.answer(request.execute(), outcome, !isDraining && line.stands(request.execute()), streaming)) {
             requests.answerWaits();
         }
+    }
+
+    /** The sender is a child of the replica, so its reader learns when that ends. */
+    private Outcome open(OutgoingStream stream, ActiveRequest request) {
+        ActorRef<ReplicaCommand> self = context.getSelf();
+        ActorRef<Object> sender = context.spawnAnonymous(StreamSender.create(
+                stream,
+                code -> site.executor().execute(() -> request.runWithin(code)),
+                failure -> self.tell(new StreamFailed(request.execute(), failure)),
+                request::abandon));
+        Opened opened = new Opened(sender, replica.suffix());
+        if (request.isAbandoned() || !requests.contains(request.execute())) {
+            StreamReader.discard(opened, site.system());
+        }
+        return new Outcome(opened, null);
     }
 
     /** The streams in a response that no caller waits for are never read. */

@@ -5,9 +5,11 @@ import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
@@ -33,9 +35,6 @@ public final class MethodFormat {
         method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
         problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
         method.exceptions().forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
-        if (method.kind() == ServiceMethod.Kind.STREAM) {
-            problems.add(method + " returns a stream, which cannot be sent; return a SourceRef");
-        }
         return problems;
     }
 
@@ -74,6 +73,12 @@ public final class MethodFormat {
 
     ServiceCall.Returned returned(@Nullable Object value) {
         return new ServiceCall.Returned(result.of(value));
+    }
+
+    OutgoingStream stream(Flow.Publisher<?> publisher) {
+        return new OutgoingStream(publisher, result, thrown -> exceptions
+                .asAnswer(thrown)
+                .map(type -> exceptions.takeApart(thrown, type)));
     }
 
     public @Nullable Object result(ServiceCall.Returned returned) throws NotSerializableException {

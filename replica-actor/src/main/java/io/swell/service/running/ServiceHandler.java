@@ -1,5 +1,6 @@
 package io.swell.service.running;
 
+import akka.actor.typed.ActorSystem;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.TryAgain;
@@ -14,6 +15,7 @@ import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.timer.SameThread;
+import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
@@ -32,10 +34,12 @@ final class ServiceHandler implements MethodHandler {
         Object threw(Throwable failure, Class<?> type) throws NotSerializableException;
     }
 
-    private record ToClient(MethodFormat method) implements Responses {
+    private record ToClient(MethodFormat method, ActorSystem<?> system) implements Responses {
         @Override
         public Object returned(@Nullable Object value) {
-            return method.returned(value);
+            return method.method().kind() == ServiceMethod.Kind.STREAM
+                    ? method.stream(OutgoingStream.publisherOf(value, system))
+                    : method.returned(value);
         }
 
         @Override
@@ -93,7 +97,7 @@ final class ServiceHandler implements MethodHandler {
                     .formatted(call.method(), expected, call.arguments().size()));
         }
         try {
-            return run(method, method.arguments(call), new ToClient(method), context);
+            return run(method, method.arguments(call), new ToClient(method, replica.system()), context);
         } catch (NotSerializableException e) {
             throw new UnreadableRequest(e);
         }
@@ -101,6 +105,10 @@ final class ServiceHandler implements MethodHandler {
 
     /** Wrong JSON is answered and does not fail: a caller's typing error must not count against a replica. */
     private CompletionStage<Object> fromJson(MethodFormat method, JsonCall call, RequestContext context) {
+        if (method.method().kind() == ServiceMethod.Kind.STREAM) {
+            return CompletableFuture.completedFuture(new JsonCall.Reply(
+                    "", method.method() + " returns a stream, which has no JSON; call it through Swell.client"));
+        }
         MethodJson json = new MethodJson(method.method(), replica.system());
         try {
             return call.equals(JsonCall.EXAMPLES)
@@ -122,7 +130,7 @@ final class ServiceHandler implements MethodHandler {
     private CompletionStage<Object> run(
             MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext context) {
         Invocation invocation = new Invocation(method, arguments, responses);
-        if (method.method().kind() == ServiceMethod.Kind.BLOCKING) {
+        if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
             threads.execute(() -> context.within(() -> invocation.runUnless(context.isAbandoned())));
         } else {
             invocation.run();
@@ -157,7 +165,7 @@ final class ServiceHandler implements MethodHandler {
         void run() {
             try {
                 Object result = method.method().method().invoke(service, arguments);
-                if (method.method().kind() == ServiceMethod.Kind.BLOCKING) {
+                if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
                     end(result, null);
                 } else if (result instanceof CompletionStage<?> stage) {
                     stage.handleAsync(this::end, SameThread.INSTANCE);

@@ -170,7 +170,7 @@ public sealed interface RequestOutcome {
                 case REQUEST_UNREADABLE ->
                     "deployment " + deployment + " cannot read the request: "
                             + (isTooNew()
-                                    ? "its replica's node runs a version of Swell without services; upgrade it"
+                                    ? "its replica's node runs a version of Swell without services and streams; upgrade it"
                                     : error);
                 case RESPONSE_UNSENDABLE, RESPONSE_TOO_LARGE ->
                     "the response of deployment " + deployment + " cannot be sent: " + error;

@@ -112,6 +112,7 @@ public final class PayloadChannel implements Extension {
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
         typed.systemActorOf(receiver(), NAME, Props.empty());
         DroppedMessages.sendAgain(typed, this::isGone);
+        SourceRefRelay.start(typed, this);
     }
 
     public static PayloadChannel get(akka.actor.typed.ActorSystem<?> system) {

@@ -12,6 +12,8 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import akka.serialization.jackson.JacksonObjectMapperProvider;
 import akka.serialization.jackson.JacksonSerializer;
+import akka.stream.SourceRef;
+import akka.stream.StreamRefResolver;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -34,6 +36,7 @@ import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.ServiceCall.Threw;
+import io.swell.shared.protocol.service.StreamCall;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
@@ -46,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
@@ -98,6 +102,8 @@ public final class PayloadFormat implements Extension {
     private final Set<Kind> proven = ConcurrentHashMap.newKeySet();
 
     private volatile boolean copiesLocalValues;
+    private final DeclaredType any;
+    private volatile UnaryOperator<SourceRef<?>> arrivingRefs = UnaryOperator.identity();
 
     private PayloadFormat(ExtendedActorSystem system) {
         this.system = system;
@@ -108,6 +114,20 @@ public final class PayloadFormat implements Extension {
                         .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));
         List.of(JsonCall.class, JsonMethodCall.class, ServiceCall.class, Returned.class, Threw.class)
                 .forEach(classes::add);
+        List.of(StreamCall.class, StreamCall.Opened.class, StreamCall.Part.class)
+                .forEach(classes::add);
+        mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
+        this.any = declared(Object.class, "a value of a stream");
+    }
+
+    /** For values that are sent with the names of their classes. */
+    public DeclaredType any() {
+        return any;
+    }
+
+    /** Sets what replaces each {@link SourceRef} that is decoded. */
+    public void receiveSourceRefs(UnaryOperator<SourceRef<?>> replace) {
+        arrivingRefs = replace;
     }
 
     /** A new mapper that reads and writes the fields of the application's objects. */
@@ -272,9 +292,10 @@ public final class PayloadFormat implements Extension {
             if (!mayBeNamed(encoded)) {
                 throw new NotSerializableException("the application has not bound it");
             }
-            return serialization
+            Object value = serialization
                     .deserialize(encoded.bytes(), encoded.serializerId(), encoded.manifest())
                     .get();
+            return value instanceof SourceRef<?> ref ? arrivingRefs.apply(ref) : value;
         });
     }
 
@@ -367,6 +388,19 @@ public final class PayloadFormat implements Extension {
         public byte[] deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             byte[] bytes = parser.getBinaryValue();
             return bytes.length == 0 ? new byte[0] : bytes;
+        }
+    }
+
+    private final class SourceRefs extends StdScalarDeserializer<SourceRef<?>> {
+        private static final long serialVersionUID = 1L;
+
+        SourceRefs() {
+            super(SourceRef.class);
+        }
+
+        @Override
+        public SourceRef<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            return arrivingRefs.apply(StreamRefResolver.get(system).resolveSourceRef(parser.getText()));
         }
     }
 

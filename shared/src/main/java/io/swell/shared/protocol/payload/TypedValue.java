@@ -51,6 +51,16 @@ public final class TypedValue {
         return value;
     }
 
+    /** The value as another process receives it. */
+    public TypedValue encoded() throws NotSerializableException {
+        return type == null ? this : new TypedValue(type.encode(value));
+    }
+
+    /** In bytes; 0 if it is not encoded. */
+    public int encodedSize() {
+        return encoded == null ? 0 : encoded.bytes().length + encoded.manifest().length();
+    }
+
     void encode() throws NotSerializableException {
         if (type != null) {
             encoded = type.encode(value);

@@ -1,0 +1,51 @@
+package io.swell.handle;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.service.StreamCall.Opened;
+import io.swell.shared.protocol.service.Thrown;
+import io.swell.shared.transport.StreamReader;
+import java.io.NotSerializableException;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the stream of a call fail as the call would. */
+public record StreamFormat<T>(DeploymentId deployment, String requestId, Content<T> content)
+        implements StreamReader.Format<T> {
+
+    /** What differs between the streams of handlers and those of services. */
+    public interface Content<T> {
+        T element(TypedValue element) throws NotSerializableException;
+
+        /** The error for a failure, or else for a response that is no part of a stream. */
+        Throwable error(@Nullable Object response, @Nullable Throwable failure);
+    }
+
+    @Override
+    public T element(TypedValue element) throws NotSerializableException {
+        return content.element(element);
+    }
+
+    @Override
+    public Throwable failed(RequestFailed failure) {
+        HandlerFailed why = new HandlerFailed(
+                deployment,
+                failure.errorType(),
+                failure.message(),
+                failure.thrown().map(Thrown::standIn));
+        return content.error(null, new RequestFailure(why, requestId));
+    }
+
+    @Override
+    public Throwable lost(Opened stream) {
+        return new RequestFailure(new ReplicaDied(new ReplicaId(deployment, stream.replica())), requestId);
+    }
+
+    @Override
+    public Throwable instead(@Nullable Object response, @Nullable Throwable failure) {
+        return content.error(response, failure);
+    }
+}

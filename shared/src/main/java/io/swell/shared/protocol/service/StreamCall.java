@@ -1,0 +1,31 @@
+package io.swell.shared.protocol.service;
+
+import akka.actor.typed.ActorRef;
+import io.swell.shared.protocol.payload.TypedValue;
+import java.util.Collection;
+import java.util.List;
+
+/** A request to a handler that answers with a stream. Messages contain the names of these records, so they must keep their package. */
+public record StreamCall(TypedValue request) implements TypedValue.Holder {
+
+    @Override
+    public Collection<TypedValue> typedValues() {
+        return List.of(request);
+    }
+
+    /**
+     * The response to a call of a stream.
+     *
+     * @param sender answers each request with the next {@link Part}
+     * @param replica suffix of the replica's id; empty for a relayed {@code SourceRef}
+     */
+    public record Opened(ActorRef<Object> sender, String replica) {}
+
+    /** The next elements of a stream. */
+    public record Part(List<TypedValue> elements, boolean isLast) implements TypedValue.Holder {
+        @Override
+        public Collection<TypedValue> typedValues() {
+            return elements;
+        }
+    }
+}
