@@ -24,8 +24,9 @@ public final class BottleneckWatch {
      * @param slots of a replica
      * @param leastReplicas that the deployment must keep
      * @param pauseMicros least time between two changes
+ * @param isGrowing whether more replicas are on their way
      */
-    public record Terms(int slots, int leastReplicas, long pauseMicros) {}
+    public record Terms(int slots, int leastReplicas, long pauseMicros, boolean isGrowing) {}
 
     private final Windows windows = new Windows();
     private final Suspicion suspicion = new Suspicion();
@@ -59,7 +60,7 @@ public final class BottleneckWatch {
         finding = finding == null ? Evidence.in(windows).orElse(null) : checked(finding);
         if (terms != null) {
             for (int age = closed - 1; age >= 0; age--) {
-                suspicion.watch(windows.get(age));
+                suspicion.watch(windows.get(age), terms.isGrowing());
             }
             considerExperiment(terms);
         }

@@ -42,7 +42,7 @@ public final class ProcessorUse {
         }
         if (host.usedUp()) {
             usedUp.add(host);
-            onBusyHosts += explained < host.cpu() / 2 ? count : 0;
+            onBusyHosts += explained < host.cpu() / 2 && host.cpu() > 0.75 * host.processors() ? count : 0;
         }
     }
 

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Suspicion {
 
-    /** The requests at once settle within about this time: after they got heavier, or while a policy adds replicas. */
+    /** After requests got heavier, their number at once settles within about this time. */
     private static final double SETTLING_SECONDS = 60;
 
-    /** Such a slowdown is suspect with any load, such as callers that pause between their calls. */
+    /** Load that has waited for answers for so long is tried once, also without a lighter time to compare with. */
+private static final double PINNED_SECONDS = 35;
+
+/** Such a slowdown is suspect with any load, such as callers that pause between their calls. */
     private static final double GROSS_SLOWDOWN = 10;
 
     /** The latest time at which more requests at once still brought more answers; null before the first. */
@@ -23,8 +26,8 @@ final class Suspicion {
     private double settlingSeconds;
     private double saturatedSeconds;
 
-    /** Whether the load has waited for answers from the start, so that there is no lighter time to compare with. */
-    private boolean isUntested = true;
+    /** The latest time in which an experiment found no bottleneck; null before the first. */
+private @Nullable Window cleared;
 
     private int steadyOngoing;
     private long steadySinceMicros;
@@ -41,22 +44,21 @@ final class Suspicion {
     }
 
     /** Answers that fall although no fewer requests run show that requests got heavier. */
-    void watch(Window latest) {
-        saturatedSeconds = latest.isSaturated() ? saturatedSeconds + latest.seconds() : 0;
+    void watch(Window latest, boolean isGrowing) {
+ saturatedSeconds = latest.isSaturated() && !isGrowing ? saturatedSeconds + latest.seconds() : 0;
         boolean gotHeavier = healthy != null && latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
         settlingSeconds = gotHeavier ? SETTLING_SECONDS : Math.max(0, settlingSeconds - latest.seconds());
     }
 
     boolean arises(Window present) {
         boolean waitsForAnswers = present.isSaturated() || steadySeconds >= 0.75 * present.seconds();
-        isUntested &= waitsForAnswers;
-        if (isUntested && (!present.hasQueue() || saturatedSeconds >= SETTLING_SECONDS)) {
-            return true;
-        }
-        if (healthy == null) {
-            healthy = present;
-        }
-        Finding finding = new Finding(healthy, present);
+        if (healthy == null) { healthy = present; }
+Finding finding = new Finding(healthy, present);
+
+double pinnedSeconds = present.hasQueue() ? saturatedSeconds : steadySeconds;
+if (pinnedSeconds >= Math.max(PINNED_SECONDS, 0.75 * present.seconds()) && isUntested(present)) {
+return true;
+}
         if (settlingSeconds == 0 && finding.isCertain(waitsForAnswers ? 1 : GROSS_SLOWDOWN)) {
             return true;
         }
@@ -66,9 +68,13 @@ final class Suspicion {
         return false;
     }
 
-    /** An experiment has shown that this time was healthy. */
+    private boolean isUntested(Window present) {
+return cleared == null || present.atOnce() >= Finding.LEAST_RISE * cleared.atOnce() || present.work() >= Finding.LEAST_RISE * cleared.work();
+}
+
+/** An experiment has shown that this time was healthy. */
     void refute(Window time) {
         healthy = time;
-        isUntested = false;
+        cleared = time;
     }
 }

@@ -81,17 +81,17 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
-        bottleneck.watch(totals, experimentTerms(nowMicros));
+        bottleneck.watch(totals, experimentTerms(running, nowMicros));
     }
 
     /** Null if replicas may not be taken away to find a bottleneck. */
-    private BottleneckWatch.@Nullable Terms experimentTerms(long nowMicros) {
+    private BottleneckWatch.@Nullable Terms experimentTerms(int running, long nowMicros) {
         OverlayConfig overlays = rules.config().overlays();
         if (!overlays.stopAtBottleneck() || overlays.recommendOnly() || overrides.order(nowMicros) != null) {
             return null;
         }
         return new BottleneckWatch.Terms(
-                rules.slots(), overrides.rulesAt(nowMicros).bounds().lower(), queue.pauseMicros(rules.config()));
+                rules.slots(), overrides.rulesAt(nowMicros).bounds().lower(), queue.pauseMicros(rules.config()), running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
     }
 
     /** Whether more replicas bring more answers. */

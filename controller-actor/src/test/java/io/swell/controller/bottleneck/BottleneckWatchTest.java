@@ -1,5 +1,6 @@
 package io.swell.controller.bottleneck;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ class BottleneckWatchTest {
                     100 - working,
                     working,
                     warmFrom.size());
-            watch.watch(totals, new BottleneckWatch.Terms(5, 1, 0));
+            watch.watch(totals, new BottleneckWatch.Terms(5, 1, 0, false));
             Limit limit = watch.limit();
             int target = second < 10 ? 2 : Math.min(20, limit == null ? 20 : limit.replicas());
             while (warmFrom.size() < target) {
@@ -63,6 +64,18 @@ class BottleneckWatchTest {
     }
 
     @Test
+void findsABottleneckThatWasFullFromTheStart() {
+capacity = 50;
+second = 10;
+warmFrom.addAll(Collections.nCopies(18, 0));
+
+run(200);
+
+assertThat(watch.finding()).isPresent();
+assertThat(warmFrom).hasSizeBetween(3, 4);
+}
+
+@Test
     void anOutageOfTheBackendKeepsDiagnosisAndLimit() {
         capacity = 50;
         run(200);

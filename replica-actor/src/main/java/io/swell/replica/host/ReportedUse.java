@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ReportedUse {
 
     /** In readings, of which there is one a second. */
-    private static final int AFTER_A_CHANGE = 20;
+    private static final int AFTER_A_CHANGE = 30;
 
     private static final int WITHOUT_A_CHANGE = 60;
 

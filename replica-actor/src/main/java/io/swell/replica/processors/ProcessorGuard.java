@@ -21,7 +21,10 @@ public final class ProcessorGuard {
     /** Waiting threads per processor from which deployments are limited. */
     private static final double CROWDED = 8;
 
-    /** Runnable threads per processor that limits aim for. */
+    /** Share of the processors that replicas must use for that. With less, other processes are the cause, and limits only harm. */
+private static final double COMPUTING = 0.15;
+
+/** Runnable threads per processor that limits aim for. */
     private static final double RUNNABLE = 4;
 
     /** Share of its processors from which a process is busy. */
@@ -31,7 +34,7 @@ public final class ProcessorGuard {
     private static final double WEIGHT = 0.3;
 
     private static final double LEAST_REPORTED_CPU = 0.02;
-    private static final int MOST_REPORTED = 20;
+    private static final int MOST_REPORTED = 10;
 
     /**
      * One deployment on this host.
@@ -88,7 +91,8 @@ public final class ProcessorGuard {
         long contenders =
                 tenants.stream().filter(each -> each.threads().waiting() >= 0.5).count();
         double aim = Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
-        List<Tenant> culprits = waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
+        boolean computes = tenants.stream().mapToDouble(each -> each.threads().cpu()).sum() >= COMPUTING * process.processors();
+ List<Tenant> culprits = computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
 
         Map<DeploymentId, Followed> next = new HashMap<>();
         for (Tenant tenant : tenants) {
@@ -96,7 +100,7 @@ public final class ProcessorGuard {
             ThreadGauge.Reading threads = tenant.threads();
             its.replicas = tenant.replicas();
             its.cpu += WEIGHT * (threads.cpu() - its.cpu);
-            its.starved.observe(threads.waiting() >= whole && threads.cpu() >= process.cpu() / 3);
+            its.starved.observe(isStarved(tenant, process));
             if (its.limit > 0 || culprits.contains(tenant)) {
                 its.limit = nextLimit(its.limit, tenant, aim);
             }
@@ -104,12 +108,18 @@ public final class ProcessorGuard {
         }
         followed = next;
         cpu += WEIGHT * (process.cpu() - cpu);
-        usedUp.observe(isBusy(process) || waiting >= whole);
+        usedUp.observe(isBusy(process) || tenants.stream().anyMatch(each -> isStarved(each, process)));
         return new HostUse(
                 process.processors(), rounded(cpu), usedUp.holds, process.heapMib(), process.maxHeapMib(), shares());
     }
 
-    /** If none uses more than it declares, the node must still be protected from those with many threads. */
+    /** Unless the process is busy, other processes cause the wait. That counts only if it is much of the requests' time. */
+private static boolean isStarved(Tenant tenant, ProcessGauge.Reading process) {
+ThreadGauge.Reading threads = tenant.threads();
+return threads.waiting() >= Math.ceil(process.processors()) && threads.cpu() >= process.cpu() / 3 && (isBusy(process) || threads.waiting() >= tenant.ongoing() / 3.0);
+}
+
+/** If none uses more than it declares, the node must still be protected from those with many threads. */
     private static List<Tenant> culprits(List<Tenant> tenants, double aim, ProcessGauge.Reading process) {
         List<Tenant> crowding =
                 tenants.stream().filter(each -> each.threads().runnable() > aim).toList();

@@ -25,8 +25,8 @@ class ReportedUseTest {
     void aSteadyUseIsToldOnceAMinuteAndAChangingOneMoreOften() {
         assertThat(messagesInTenMinutes(second -> new HostUse(2, 1, false, second, 900, List.of())))
                 .isEqualTo(10);
-        assertThat(messagesInTenMinutes(second -> new HostUse(2, second / 20 % 2, false, 1, 900, List.of())))
-                .isEqualTo(30);
+        assertThat(messagesInTenMinutes(second -> new HostUse(2, second / 30 % 2, false, 1, 900, List.of())))
+                .isEqualTo(20);
     }
 
     @Test
