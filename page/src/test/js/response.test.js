@@ -17,7 +17,7 @@ test("divides the response time into waiting and work", () => {
 
   assert.deepEqual(answers, [80, 80, 80]);
   assert.deepEqual(waiting, [1.2, 0, 0]);
-  assert.deepEqual(working, [0.05, 1.25, 1.25]);
+  assert.deepEqual(working, [0.05, 1.25, 1]);
 });
 
 test("requests that pile up are no answers", () => {

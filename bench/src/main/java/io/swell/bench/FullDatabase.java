@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Deployments in front of a PostgreSQL in which each query holds one of four locks for 50 ms, so that one replica fills it.
+ * Deployments in front of a PostgreSQL in which each query holds one of four locks for 100 ms, so that one replica fills it.
  * All run at once, each with its own locks. One node calls, another has the replicas.
  */
 final class FullDatabase implements Bench {
@@ -41,7 +41,7 @@ final class FullDatabase implements Bench {
     private static final int LIMITED_SECONDS = 180;
     private static final int LIFTED_SECONDS = 120;
     private static final int CALLERS = 100;
-    private static final int OPEN_RATE = 100;
+    private static final int OPEN_RATE = 50;
 
     private volatile boolean isLifted;
     private volatile boolean isOver;
@@ -72,7 +72,7 @@ final class FullDatabase implements Bench {
                     : "pg_advisory_xact_lock(%d, %d), ".formatted(name.hashCode(), queries.getAndIncrement() % 4);
             try (Connection connection = pool.getConnection();
                     Statement statement = connection.createStatement()) {
-                statement.execute("SELECT " + lock + "pg_sleep(0.05)");
+                statement.execute("SELECT " + lock + "pg_sleep(0.1)");
                 return request;
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
@@ -208,12 +208,12 @@ back.getWhenTerminated().toCompletableFuture().get();
                 Behaviors.empty(), NodeMain.SYSTEM_NAME, BenchNode.config(port, seed, roles, settings + patient));
     }
 
-    /** Five calls a second at first; returns when the full load has begun. */
+    /** One call at a time at first; returns when the full load has begun. */
     private static void load(Swell swell, List<Trial> trials, ScheduledExecutorService clock) throws Exception {
         List<DeploymentHandle<String, String>> handles = trials.stream()
                 .map(trial -> swell.handle(trial.name, String.class, String.class))
                 .toList();
-        for (int i = 0; i < 5 * LIGHT_SECONDS; i++) {
+        for (int i = 0; i < 4 * LIGHT_SECONDS; i++) {
             CompletableFuture.allOf(handles.stream()
                             .map(handle -> handle.call("order").toCompletableFuture())
                             .toArray(CompletableFuture<?>[]::new))

@@ -96,7 +96,7 @@ public final class BottleneckWatch {
 
     private void follow(Experiment running) {
         if (running.isOver()) {
-            suspicion.refute(running.reference());
+            suspicion.refute(running.reference(), running.proof() != null);
             windows.clear();
             finding = null;
             experiment = null;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for the fewest replicas that give all answers, and keeps a deployment there.
  *
  * <pre>
- * FEWER  take replicas away while the answers stay; bisect once they fall
+ * FEWER  take a third of the replicas away; if the answers stay, bisect
  * HOLD   keep that number and a margin
  * MORE   add replicas; back to HOLD if the answers stay, over if they rise twice
  * </pre>
@@ -22,7 +22,7 @@ final class Experiment {
 
     private static final double HOLD_SECONDS = 45;
 
-    /** Tries last 10, 20, 40, 80 and 160 s in turn, so that replicas that are slow at first get their chance. */
+    /** Tries last 10, 20, 40, 80 and 160 s in turn, so that replicas that are slow at first get their chance. After a shift they last 160 s. */
     private static final int TRY_LENGTHS = 5;
 
     /** Without a queue for so long, the limit holds nothing back. */
@@ -188,7 +188,7 @@ final class Experiment {
     }
 
     private void search() {
-        int next = Math.max(least, tooFew == 0 ? enough * 2 / 3 : (enough + tooFew) / 2);
+        int next = Math.max(least, (enough + tooFew) / 2);
         if (next <= tooFew || enough - next < Math.max(1, enough / 8)) {
             hasShifted = false;
             begin(Limit.Phase.HOLD, enough + Math.max(1, enough / 8));
@@ -202,9 +202,10 @@ final class Experiment {
             boolean hasChanged = !isLike(recent, reference);
             if (recent.hasQueue() && (hasChanged || step.seconds() >= Math.max(HOLD_SECONDS, pauseSeconds))) {
                 hasShifted |= hasChanged;
+ boolean hasRisen = hasChanged && recent.rate() > reference.rate();
                 reference = hasChanged ? recent : step;
                 triedWithSuccess = false;
-                tryMore(hasChanged ? limit : Math.max(1, limit / 3));
+                tryMore(hasRisen ? limit : Math.max(1, limit / 3));
             }
             recent = Window.EMPTY;
         }
@@ -227,7 +228,7 @@ final class Experiment {
         double needed = Math.max(Math.sqrt(possible), 1 + 2.5 * recent.noise(reference));
         if (recent.rate() >= needed * reference.rate()) {
             answersRose();
-        } else if (step.seconds() >= STEP_SECONDS * (1 << (tries % TRY_LENGTHS))) {
+        } else if (step.seconds() >= STEP_SECONDS * (1 << (hasShifted ? TRY_LENGTHS - 1 : tries % TRY_LENGTHS))) {
             tryFailed();
         }
         recent = Window.EMPTY;

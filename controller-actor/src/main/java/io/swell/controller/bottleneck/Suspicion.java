@@ -17,6 +17,8 @@ final class Suspicion {
     /** Load that has waited for answers for so long is tried once, also without a lighter time to compare with. */
 private static final double PINNED_SECONDS = 35;
 
+private static final double WARM_UP_SECONDS = 300;
+
 /** Such a slowdown is suspect with any load, such as callers that pause between their calls. */
     private static final double GROSS_SLOWDOWN = 10;
 
@@ -25,6 +27,10 @@ private static final double PINNED_SECONDS = 35;
 
     private double settlingSeconds;
     private double saturatedSeconds;
+private double quietSeconds;
+
+/** Noise can refute a true suspicion, so a queue that stays is tried again, ever more seldom. */
+private double retrySeconds = PINNED_SECONDS;
 
     /** The latest time in which an experiment found no bottleneck; null before the first. */
 private @Nullable Window cleared;
@@ -46,7 +52,8 @@ private @Nullable Window cleared;
     /** Answers that fall although no fewer requests run show that requests got heavier. */
     void watch(Window latest, boolean isGrowing) {
  saturatedSeconds = latest.isSaturated() && !isGrowing ? saturatedSeconds + latest.seconds() : 0;
-        boolean gotHeavier = healthy != null && latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
+        quietSeconds = Math.max(0, quietSeconds - latest.seconds());
+boolean gotHeavier = healthy != null && latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
         settlingSeconds = gotHeavier ? SETTLING_SECONDS : Math.max(0, settlingSeconds - latest.seconds());
     }
 
@@ -55,8 +62,12 @@ private @Nullable Window cleared;
         if (healthy == null) { healthy = present; }
 Finding finding = new Finding(healthy, present);
 
+if (quietSeconds > 0) {
+healthy = present;
+return false;
+}
 double pinnedSeconds = present.hasQueue() ? saturatedSeconds : steadySeconds;
-if (pinnedSeconds >= Math.max(PINNED_SECONDS, 0.75 * present.seconds()) && isUntested(present)) {
+if (saturatedSeconds >= Math.max(retrySeconds, 0.75 * present.seconds()) || (pinnedSeconds >= Math.max(PINNED_SECONDS, 0.75 * present.seconds()) && isUntested(present))) {
 return true;
 }
         if (settlingSeconds == 0 && finding.isCertain(waitsForAnswers ? 1 : GROSS_SLOWDOWN)) {
@@ -72,8 +83,15 @@ return true;
 return cleared == null || present.atOnce() >= Finding.LEAST_RISE * cleared.atOnce() || present.work() >= Finding.LEAST_RISE * cleared.work();
 }
 
-/** An experiment has shown that this time was healthy. */
-    void refute(Window time) {
+/**
+ * An experiment has shown that this time was healthy.
+ *
+ * @param addsReplicas whether it had held replicas back; those that start now may have to warm up
+ */
+void refute(Window time, boolean addsReplicas) {
+quietSeconds = addsReplicas ? WARM_UP_SECONDS : 0;
+retrySeconds = addsReplicas ? PINNED_SECONDS : 2 * retrySeconds;
+saturatedSeconds = 0;
         healthy = time;
         cleared = time;
     }

@@ -1,9 +1,10 @@
 package io.swell.controller.bottleneck;
 
 /**
- * What has been reported of one deployment up to an instant. The first four values after the time never fall.
+ * What has been reported of one deployment up to an instant. The first five values after the time never fall.
  *
  * @param answers requests that user code answered
+ * @param failures requests that ended without an answer
  * @param waitedMicros time that all requests have waited for a replica
  * @param workedMicros time that all requests have spent at replicas
  * @param queued requests that wait now
@@ -13,7 +14,7 @@ package io.swell.controller.bottleneck;
 public record Totals(
         long atMicros,
         long arrivals,
-        long answers,
+        long answers, long failures,
         long waitedMicros,
         long workedMicros,
         int queued,

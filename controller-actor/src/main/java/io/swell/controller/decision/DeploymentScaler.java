@@ -75,7 +75,7 @@ public final class DeploymentScaler {
         Totals totals = new Totals(
                 nowMicros,
                 load.arrivals(),
-                load.answers(),
+                load.answers(), load.ends() - load.answers(),
                 load.waitedMicros(),
                 load.workedMicros(),
                 load.queued(),

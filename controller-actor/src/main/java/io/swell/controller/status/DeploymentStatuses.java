@@ -89,8 +89,7 @@ final class DeploymentStatuses {
             return new Performance(
                     recent.rate(),
                     recent.atOnce(),
-                    recent.answers() == 0 ? 0 : recent.waiting(),
-                    recent.answers() == 0 ? 0 : recent.work(),
+                    recent.perRequest(recent.waitedSeconds()), recent.perRequest(recent.workedSeconds()),
                     bottleneck.map(Bottleneck::code).orElse(""),
                     bottleneck
                             .map(found -> BottleneckText.of(found, watch.finding(), use))

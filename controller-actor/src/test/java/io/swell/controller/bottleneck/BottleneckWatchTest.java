@@ -20,7 +20,7 @@ class BottleneckWatchTest {
     /** The second from which each replica is warm. Cold ones answer nothing, and the newest are removed first. */
     private final List<Integer> warmFrom = new ArrayList<>(List.of(0, 0));
 
-    private Totals totals = new Totals(0, 0, 0, 0, 0, 90, 10, 2);
+    private Totals totals = new Totals(0, 0, 0, 0, 0, 0, 90, 10, 2);
     private int second;
     private int warmUpSeconds;
     private int capacity = Integer.MAX_VALUE;
@@ -35,7 +35,7 @@ class BottleneckWatchTest {
             totals = new Totals(
                     second * 1_000_000L,
                     totals.arrivals() + answers,
-                    totals.answers() + answers,
+                    totals.answers() + answers, 0,
                     totals.waitedMicros() + (100 - working) * 1_000_000L,
                     totals.workedMicros() + working * 1_000_000L,
                     100 - working,
@@ -98,7 +98,7 @@ assertThat(warmFrom).hasSizeBetween(3, 4);
         assertThat(warmFrom).hasSizeBetween(8, 12);
 
         capacity = 50;
-        run(300);
+run(420);
 
         assertThat(warmFrom).hasSizeBetween(3, 4);
     }

@@ -18,7 +18,7 @@ class BottleneckTextTest {
     private static final Optional<Finding> FLAT = Optional.of(new Finding(window(77, 10), window(77, 100)));
 
     private static Window window(int rate, int atOnce) {
-        return new Window(20, 20L * rate, 20L * rate, 0, 20.0 * atOnce, false);
+        return new Window(20, 20L * rate, 20L * rate, 0, 0, 20.0 * atOnce, false);
     }
 
     /** Two replicas on a host with two processors. */

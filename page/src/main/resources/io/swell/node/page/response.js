@@ -10,7 +10,7 @@ const SMOOTHED_SECONDS = 10;
 const BAND = 1.35;
 
 /**
- * Answers per second, and the mean seconds that they waited and were worked on. Answers are the arrivals that neither
+ * Answers per second, and the mean seconds that requests waited and were worked on. Answers are the arrivals that neither
  * failed nor added to the ongoing requests.
  *
  * @param {History} history
@@ -25,22 +25,23 @@ export function responses(history) {
   /** Ongoing requests when a step begins. @param {number} i */
   const edge = (i) => (ongoing(Math.max(0, i - 1)) + ongoing(Math.min(at.length - 1, i))) / 2;
   const spans = at.map((_, last) => {
-    const sum = { seconds: 0, answers: -edge(last + 1), waited: 0, worked: 0 };
+    const sum = { seconds: 0, ended: -edge(last + 1), failed: 0, waited: 0, worked: 0 };
     let i = last;
     for (; i >= 0 && history.working[i] !== null && sum.seconds < SMOOTHED_SECONDS; i--) {
       sum.seconds += length(i);
-      sum.answers += length(i) * ((history.arrivals[i] ?? 0) - (history.failures[i] ?? 0) - (history.rejections[i] ?? 0));
+      sum.ended += length(i) * ((history.arrivals[i] ?? 0) - (history.rejections[i] ?? 0));
+      sum.failed += length(i) * (history.failures[i] ?? 0);
       sum.waited += length(i) * (history.queued[i] ?? 0);
       sum.worked += length(i) * (history.working[i] ?? 0);
     }
-    sum.answers += edge(i + 1);
-    return sum.seconds > 0 && sum.answers >= 1 && sum.worked > 0 ? sum : null;
+    sum.ended += edge(i + 1);
+    return sum.seconds > 0 && sum.ended >= 1 && sum.worked > 0 ? sum : null;
   });
   return {
-    answers: spans.map((sum) => sum && sum.answers / sum.seconds),
+    answers: spans.map((sum) => sum && Math.max(0, sum.ended - sum.failed) / sum.seconds),
     atOnce: spans.map((sum) => sum && sum.worked / sum.seconds),
-    waiting: spans.map((sum) => sum && sum.waited / sum.answers),
-    working: spans.map((sum) => sum && sum.worked / sum.answers),
+    waiting: spans.map((sum) => sum && sum.waited / sum.ended),
+    working: spans.map((sum) => sum && sum.worked / sum.ended),
   };
 }
 

@@ -233,7 +233,7 @@ public record ClusterStatus(
     }
 
     /**
-     * How a deployment has answered in the last 20 s or so, and what limits it. Times are means, and 0 without answers.
+     * How a deployment has answered in the last 20 s or so, and what limits it. Times are means over answered and failed requests.
      *
      * @param atOnce requests at replicas
      * @param waitSeconds for a replica
