@@ -195,8 +195,8 @@ final class FullDatabase implements Bench {
             isOver = true;
             clock.shutdownNow();
             back.terminate();
-front.terminate();
-back.getWhenTerminated().toCompletableFuture().get();
+            front.terminate();
+            back.getWhenTerminated().toCompletableFuture().get();
             trials.forEach(trial -> trial.pool.close());
         }
     }

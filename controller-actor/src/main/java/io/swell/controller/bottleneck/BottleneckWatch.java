@@ -24,7 +24,7 @@ public final class BottleneckWatch {
      * @param slots of a replica
      * @param leastReplicas that the deployment must keep
      * @param pauseMicros least time between two changes
- * @param isGrowing whether more replicas are on their way
+     * @param isGrowing whether more replicas are on their way
      */
     public record Terms(int slots, int leastReplicas, long pauseMicros, boolean isGrowing) {}
 

@@ -202,7 +202,7 @@ final class Experiment {
             boolean hasChanged = !isLike(recent, reference);
             if (recent.hasQueue() && (hasChanged || step.seconds() >= Math.max(HOLD_SECONDS, pauseSeconds))) {
                 hasShifted |= hasChanged;
- boolean hasRisen = hasChanged && recent.rate() > reference.rate();
+                boolean hasRisen = hasChanged && recent.rate() > reference.rate();
                 reference = hasChanged ? recent : step;
                 triedWithSuccess = false;
                 tryMore(hasRisen ? limit : Math.max(1, limit / 3));

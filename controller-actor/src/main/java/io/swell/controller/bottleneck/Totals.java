@@ -14,7 +14,8 @@ package io.swell.controller.bottleneck;
 public record Totals(
         long atMicros,
         long arrivals,
-        long answers, long failures,
+        long answers,
+        long failures,
         long waitedMicros,
         long workedMicros,
         int queued,

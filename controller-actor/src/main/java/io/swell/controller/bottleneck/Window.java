@@ -7,7 +7,13 @@ package io.swell.controller.bottleneck;
  * @param isSaturated whether many requests waited all the time
  */
 public record Window(
-        double seconds, long arrivals, long answers, long failures, double waitedSeconds, double workedSeconds, boolean isSaturated) {
+        double seconds,
+        long arrivals,
+        long answers,
+        long failures,
+        double waitedSeconds,
+        double workedSeconds,
+        boolean isSaturated) {
 
     public static final Window EMPTY = new Window(0, 0, 0, 0, 0, 0, true);
 
@@ -15,7 +21,8 @@ public record Window(
         return new Window(
                 (to.atMicros() - from.atMicros()) / 1e6,
                 to.arrivals() - from.arrivals(),
-                to.answers() - from.answers(), to.failures() - from.failures(),
+                to.answers() - from.answers(),
+                to.failures() - from.failures(),
                 (to.waitedMicros() - from.waitedMicros()) / 1e6,
                 (to.workedMicros() - from.workedMicros()) / 1e6,
                 isSaturated);
@@ -25,7 +32,8 @@ public record Window(
         return new Window(
                 seconds + other.seconds,
                 arrivals + other.arrivals,
-                answers + other.answers, failures + other.failures,
+                answers + other.answers,
+                failures + other.failures,
                 waitedSeconds + other.waitedSeconds,
                 workedSeconds + other.workedSeconds,
                 isSaturated && other.isSaturated);
@@ -47,7 +55,9 @@ public record Window(
     }
 
     /** Some seconds of all requests, for each that ended with or without an answer; 0 if none did. */
-public double perRequest(double allSeconds) { return answers + failures == 0 ? 0 : allSeconds / (double) (answers + failures); }
+    public double perRequest(double allSeconds) {
+        return answers + failures == 0 ? 0 : allSeconds / (double) (answers + failures);
+    }
 
     double ongoing() {
         return (waitedSeconds + workedSeconds) / seconds;

@@ -75,7 +75,8 @@ public final class DeploymentScaler {
         Totals totals = new Totals(
                 nowMicros,
                 load.arrivals(),
-                load.answers(), load.ends() - load.answers(),
+                load.answers(),
+                load.ends() - load.answers(),
                 load.waitedMicros(),
                 load.workedMicros(),
                 load.queued(),
@@ -91,7 +92,10 @@ public final class DeploymentScaler {
             return null;
         }
         return new BottleneckWatch.Terms(
-                rules.slots(), overrides.rulesAt(nowMicros).bounds().lower(), queue.pauseMicros(rules.config()), running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
+                rules.slots(),
+                overrides.rulesAt(nowMicros).bounds().lower(),
+                queue.pauseMicros(rules.config()),
+                running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
     }
 
     /** Whether more replicas bring more answers. */

@@ -81,7 +81,7 @@ final class Layout {
     }
 
     /** @param version empty if no node refuses it, so that thousands of deployments are placed together */
-    private record Alike(Shape shape, String version) {}
+    private record Alike(Shape shape, String version, boolean isStarved) {}
 
     /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
     private static final int MOST_DENIED = 2_000;
@@ -154,7 +154,9 @@ final class Layout {
         for (Demand demand : deployments) {
             if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
                 Alike kind = new Alike(
-                        shapes.of(demand.resources()), refused.contains(demand.version()) ? demand.version() : "");
+                        shapes.of(demand.resources()),
+                        refused.contains(demand.version()) ? demand.version() : "",
+                        demand.isStarved());
                 groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
             }
         }
@@ -166,7 +168,9 @@ final class Layout {
             String purpose = "replicas of " + group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
             Missing missing =
                     new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
-            if (!place(missing, poolsFor(kind.shape(), kind.version()))) {
+            List<Pool> pools = poolsFor(kind.shape(), kind.version());
+            missing.isStarved = kind.isStarved() && !pools.isEmpty();
+            if (!place(missing, pools)) {
                 misfits.addAll(group);
             }
         }

@@ -89,7 +89,8 @@ final class DeploymentStatuses {
             return new Performance(
                     recent.rate(),
                     recent.atOnce(),
-                    recent.perRequest(recent.waitedSeconds()), recent.perRequest(recent.workedSeconds()),
+                    recent.perRequest(recent.waitedSeconds()),
+                    recent.perRequest(recent.workedSeconds()),
                     bottleneck.map(Bottleneck::code).orElse(""),
                     bottleneck
                             .map(found -> BottleneckText.of(found, watch.finding(), use))

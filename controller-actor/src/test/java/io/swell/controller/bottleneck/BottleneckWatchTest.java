@@ -1,9 +1,9 @@
 package io.swell.controller.bottleneck;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,8 @@ class BottleneckWatchTest {
             totals = new Totals(
                     second * 1_000_000L,
                     totals.arrivals() + answers,
-                    totals.answers() + answers, 0,
+                    totals.answers() + answers,
+                    0,
                     totals.waitedMicros() + (100 - working) * 1_000_000L,
                     totals.workedMicros() + working * 1_000_000L,
                     100 - working,
@@ -64,18 +65,18 @@ class BottleneckWatchTest {
     }
 
     @Test
-void findsABottleneckThatWasFullFromTheStart() {
-capacity = 50;
-second = 10;
-warmFrom.addAll(Collections.nCopies(18, 0));
+    void findsABottleneckThatWasFullFromTheStart() {
+        capacity = 50;
+        second = 10;
+        warmFrom.addAll(Collections.nCopies(18, 0));
 
-run(200);
+        run(200);
 
-assertThat(watch.finding()).isPresent();
-assertThat(warmFrom).hasSizeBetween(3, 4);
-}
+        assertThat(watch.finding()).isPresent();
+        assertThat(warmFrom).hasSizeBetween(3, 4);
+    }
 
-@Test
+    @Test
     void anOutageOfTheBackendKeepsDiagnosisAndLimit() {
         capacity = 50;
         run(200);
@@ -98,7 +99,7 @@ assertThat(warmFrom).hasSizeBetween(3, 4);
         assertThat(warmFrom).hasSizeBetween(8, 12);
 
         capacity = 50;
-run(420);
+        run(420);
 
         assertThat(warmFrom).hasSizeBetween(3, 4);
     }

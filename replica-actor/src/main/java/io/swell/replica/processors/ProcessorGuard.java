@@ -22,9 +22,9 @@ public final class ProcessorGuard {
     private static final double CROWDED = 8;
 
     /** Share of the processors that replicas must use for that. With less, other processes are the cause, and limits only harm. */
-private static final double COMPUTING = 0.15;
+    private static final double COMPUTING = 0.15;
 
-/** Runnable threads per processor that limits aim for. */
+    /** Runnable threads per processor that limits aim for. */
     private static final double RUNNABLE = 4;
 
     /** Share of its processors from which a process is busy. */
@@ -91,8 +91,9 @@ private static final double COMPUTING = 0.15;
         long contenders =
                 tenants.stream().filter(each -> each.threads().waiting() >= 0.5).count();
         double aim = Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
-        boolean computes = tenants.stream().mapToDouble(each -> each.threads().cpu()).sum() >= COMPUTING * process.processors();
- List<Tenant> culprits = computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
+        boolean computes =
+                tenants.stream().mapToDouble(each -> each.threads().cpu()).sum() >= COMPUTING * process.processors();
+        List<Tenant> culprits = computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
 
         Map<DeploymentId, Followed> next = new HashMap<>();
         for (Tenant tenant : tenants) {
@@ -114,12 +115,14 @@ private static final double COMPUTING = 0.15;
     }
 
     /** Unless the process is busy, other processes cause the wait. That counts only if it is much of the requests' time. */
-private static boolean isStarved(Tenant tenant, ProcessGauge.Reading process) {
-ThreadGauge.Reading threads = tenant.threads();
-return threads.waiting() >= Math.ceil(process.processors()) && threads.cpu() >= process.cpu() / 3 && (isBusy(process) || threads.waiting() >= tenant.ongoing() / 3.0);
-}
+    private static boolean isStarved(Tenant tenant, ProcessGauge.Reading process) {
+        ThreadGauge.Reading threads = tenant.threads();
+        return threads.waiting() >= Math.ceil(process.processors())
+                && threads.cpu() >= process.cpu() / 3
+                && (isBusy(process) || threads.waiting() >= tenant.ongoing() / 3.0);
+    }
 
-/** If none uses more than it declares, the node must still be protected from those with many threads. */
+    /** If none uses more than it declares, the node must still be protected from those with many threads. */
     private static List<Tenant> culprits(List<Tenant> tenants, double aim, ProcessGauge.Reading process) {
         List<Tenant> crowding =
                 tenants.stream().filter(each -> each.threads().runnable() > aim).toList();

@@ -69,7 +69,7 @@ class ProcessorGuardTest {
         "uses far more than it declares, 2, 1.5, 0.1",
         "fills the processors with a few threads, 10, 1.95, 8",
         "shares the machine with another process, 100, 0.3, 6",
-"waits for a database on a crowded machine, 100, 0.1, 25"
+        "waits for a database on a crowded machine, 100, 0.1, 25"
     })
     void limitsNoDeploymentThat(String load, int ongoing, double cpu, double waiting) {
         observe(60, cpu, tenant(HEAVY, ongoing, 0.01, cpu, waiting));
@@ -98,12 +98,12 @@ class ProcessorGuardTest {
     }
 
     @Test
-void otherProcessesUseUpTheProcessorsOnlyOfRequestsThatMostlyWaitForOne() {
-assertThat(observe(20, 0.3, tenant(HEAVY, 100, 0.1, 0.2, 10)).usedUp()).isFalse();
-assertThat(observe(20, 0.3, tenant(HEAVY, 12, 0.1, 0.2, 10)).usedUp()).isTrue();
-}
+    void otherProcessesUseUpTheProcessorsOnlyOfRequestsThatMostlyWaitForOne() {
+        assertThat(observe(20, 0.3, tenant(HEAVY, 100, 0.1, 0.2, 10)).usedUp()).isFalse();
+        assertThat(observe(20, 0.3, tenant(HEAVY, 12, 0.1, 0.2, 10)).usedUp()).isTrue();
+    }
 
-@Test
+    @Test
     void slotsStayWhereRequestsRunAndFreeOnesAreSpread() {
         assertThat(ProcessorGuard.divide(4, new int[] {0, 3, 0, 0}, 2)).containsExactly(0, 3, 1, 0);
         assertThat(ProcessorGuard.divide(4, new int[] {5, 5, 5}, 1)).containsExactly(0, 4, 0);
