@@ -1,8 +1,10 @@
 package io.swell.bench.nodes;
 
+import akka.actor.AddressFromURIString;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
 import io.swell.Swell;
 import io.swell.bench.Bench;
 import io.swell.bench.BenchMain;
@@ -35,14 +37,17 @@ public final class NodeKills implements Bench {
     /** Each replica fills a node. The jobs take longer than a node that leaves would wait for them. */
     private static final String DEPLOYMENTS =
             """
+            akka.cluster.down-removal-margin = 1s
             swell.deployments {
               idle.autoscaling { min-replicas = 0, max-replicas = 9 }
-              queue { handler = "", max-ongoing-requests = 1, graceful-shutdown-timeout = 1s, num-replicas = 1 }
+              queue { handler = "", max-ongoing-requests = 1, graceful-shutdown-timeout = 1s, replicas = 1 }
             }
             """;
 
     /** @param moment holds when the kill is due */
     private record Round(String name, int replicas, BooleanSupplier moment) {}
+
+    private record Controller(ChildJvm jvm, int port) {}
 
     @Override
     public String question() {
@@ -58,7 +63,7 @@ public final class NodeKills implements Bench {
 
     private static final class Trial implements AutoCloseable {
 
-        private final Queue<ChildJvm> oldestFirst = new ArrayDeque<>();
+        private final Queue<Controller> oldestFirst = new ArrayDeque<>();
         private final FolderQueue queue = FolderQueue.create();
         private final PoolProcesses processes = new PoolProcesses();
         private final int port = BenchNode.freePort();
@@ -85,9 +90,7 @@ public final class NodeKills implements Bench {
                         .toCompletableFuture()
                         .join();
                 await(round.name(), round.moment());
-                try (ChildJvm killed = oldestFirst.remove()) {
-                    killed.kill();
-                }
+                kill(oldestFirst.remove());
                 long began = System.nanoTime();
                 settle(round.replicas());
                 long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
@@ -101,7 +104,7 @@ public final class NodeKills implements Bench {
                 report.line(line);
             }
             Rig.await("the last job", () -> queue.finished() + queue.cutOff() == queue.added());
-            oldestFirst.forEach(ChildJvm::kill);
+            oldestFirst.forEach(this::kill);
             long began = System.nanoTime();
             Rig.await("the nodes to end without a controller", () -> processes.living() == 0);
             return report.line("all controllers killed: no node left after %d s; %d jobs ran"
@@ -111,17 +114,29 @@ public final class NodeKills implements Bench {
                     .must(Must.atMost("jobs cut off", "", 0, queue.cutOff()));
         }
 
+        /** Also downs it, since the failure detector is patient. */
+        private void kill(Controller controller) {
+            try (ChildJvm jvm = controller.jvm()) {
+                jvm.kill();
+            }
+            Cluster.get(system)
+                    .manager()
+                    .tell(new Down(AddressFromURIString.parse(BenchNode.address(controller.port()))));
+        }
+
         /** One at a time, so that the queue is in order of age. The oldest has the controller. */
         private void addControllers() {
             while (oldestFirst.size() < CONTROLLERS) {
                 int own = BenchNode.freePort();
-                oldestFirst.add(ChildJvm.start(
-                        "controller",
-                        PoolNode.class,
-                        192,
-                        Integer.toString(own),
-                        Integer.toString(port),
-                        configuration));
+                oldestFirst.add(new Controller(
+                        ChildJvm.start(
+                                "controller",
+                                PoolNode.class,
+                                192,
+                                Integer.toString(own),
+                                Integer.toString(port),
+                                configuration),
+                        own));
                 await("a controller to join", () -> isUp(own));
             }
         }
@@ -162,7 +177,7 @@ public final class NodeKills implements Bench {
 
         @Override
         public void close() {
-            oldestFirst.forEach(ChildJvm::close);
+            oldestFirst.forEach(controller -> controller.jvm().close());
             processes.close();
             system.terminate();
             queue.delete();
