@@ -24,10 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** The pure parts of a controller, connected as in its control loop, with providers that never fail and remove a node at once. */
+/** The pure parts of a controller, connected as in its control loop, with providers that never fail. */
 final class PlayedController {
 
     private static final long OFFER_MICROS = 5_000_000;
+
+    /** An empty node is paid until it has left the cluster and its process has ended. */
+    private static final Duration NODE_END = Duration.ofSeconds(5);
 
     /** What outlasts a controller. */
     static final class Platform {
@@ -73,14 +76,16 @@ final class PlayedController {
             autoscaler.observeRunning(id, played.requests.running());
             fleet.deploy(id, specs.template(played.config));
         });
+        platform.nodes.values().removeIf(PlayedNode::isEnding);
         fleet.hostsExpected(Set.copyOf(platform.nodes.keySet()));
         platform.nodes.values().forEach(PlayedNode::reportSoon);
     }
 
     /** Takes in what the nodes report, decides, and has the orders carried out. */
     void turn(long now) {
+        platform.nodes.values().removeIf(node -> now >= node.endsMicros);
         for (PlayedNode node : platform.nodes.values()) {
-            if (now >= node.joinsMicros) {
+            if (now >= node.joinsMicros && !node.isEnding()) {
                 node.advance(now).ifPresent(report -> fleet.hostReported(report, now));
             }
         }
@@ -120,13 +125,13 @@ final class PlayedController {
             node(seal.host()).ifPresent(PlayedNode::seal);
         } else if (command instanceof NodeCommand.Call call) {
             NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
-            for (int count = nodesOf(pool).size(); count < call.growTo().orElse(0); count++) {
+            for (int count = ordered(pool); count < call.growTo().orElse(0); count++) {
                 PlayedNode node = new PlayedNode(pool, ++platform.nodesOrdered, after(now, pool.startTime()));
                 platform.nodes.put(node.process, node);
             }
             for (PlayedNode node : nodesOf(pool)) {
-                if (call.remove().contains(node.id)) {
-                    platform.nodes.remove(node.process);
+                if (call.remove().contains(node.id) && !node.isEnding()) {
+                    node.endsMicros = after(now, NODE_END);
                     fleet.hostGone(node.process, now);
                 }
             }
@@ -135,11 +140,15 @@ final class PlayedController {
     }
 
     private NodeListing listing(NodePoolConfig pool, long now) {
-        List<NodeListing.Node> listed = nodesOf(pool).stream()
-                .map(node -> new NodeListing.Node(
-                        node.id, now >= node.joinsMicros ? NodeListing.State.RUNNING : NodeListing.State.STARTING))
-                .toList();
-        return new NodeListing(listed.size(), listed, "", "");
+        return new NodeListing(
+                ordered(pool),
+                nodesOf(pool).stream().map(node -> node.listed(now)).toList(),
+                "",
+                "");
+    }
+
+    private int ordered(NodePoolConfig pool) {
+        return (int) nodesOf(pool).stream().filter(node -> !node.isEnding()).count();
     }
 
     private List<PlayedNode> nodesOf(NodePoolConfig pool) {

@@ -3,6 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.controller.fleet.HostChanges;
 import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
@@ -45,6 +46,7 @@ final class PlayedNode {
     final ProcessId process;
     final NodePoolConfig pool;
     final long joinsMicros;
+    long endsMicros = Long.MAX_VALUE;
 
     private final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
     private boolean isSealed;
@@ -80,6 +82,18 @@ final class PlayedNode {
         }
         isChanging = true;
         reportSoon();
+    }
+
+    boolean isEnding() {
+        return endsMicros != Long.MAX_VALUE;
+    }
+
+    /** As its provider lists it. */
+    NodeListing.Node listed(long now) {
+        if (isEnding()) {
+            return new NodeListing.Node(id, NodeListing.State.ENDING);
+        }
+        return new NodeListing.Node(id, now >= joinsMicros ? NodeListing.State.RUNNING : NodeListing.State.STARTING);
     }
 
     void seal() {
