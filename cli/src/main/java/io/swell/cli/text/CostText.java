@@ -75,9 +75,9 @@ public final class CostText {
         return count + (count == 1 ? " node" : " nodes");
     }
 
-    /** Without a currency, since {@code price-per-hour} has none. */
+    /** Without a currency, since {@code price-per-hour} has none. The first minutes cost less than a cent. */
     public static String price(double price) {
-        return String.format(Locale.ROOT, "%,.2f", price);
+        return String.format(Locale.ROOT, price > 0 && price < 0.1 ? "%.4f" : "%,.2f", price);
     }
 
     /** In the largest unit that suits it, as in {@code 45 s} and {@code 3.5 days}. */

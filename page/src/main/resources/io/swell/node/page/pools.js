@@ -35,6 +35,11 @@ function fixed(value, digits) {
   return value.toLocaleString("en", { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
+/** @param {number} value in the first minutes, less than a cent */
+function price(value) {
+  return fixed(value, value > 0 && value < 0.1 ? 4 : 2);
+}
+
 /**
  * The cost in a sentence.
  *
@@ -42,7 +47,7 @@ function fixed(value, digits) {
  */
 export function saving({ paid, fixedFleet, seconds, peakNodes, pricePerHour }) {
   const hours = fixed(paid.nodeSeconds / 3600, paid.nodeSeconds < 3600 ? 2 : 1);
-  const cost = `${hours} node-hours${pricePerHour > 0 ? " for " + fixed(paid.price, 2) : ""} in ${duration(seconds)}`;
+  const cost = `${hours} node-hours${pricePerHour > 0 ? " for " + price(paid.price) : ""} in ${duration(seconds)}`;
   if (fixedFleet.nodeSeconds === 0) {
     return cost + ".";
   }
@@ -93,7 +98,7 @@ function bill(usage) {
       { class: kind },
       h("th", {}, use),
       h("td", {}, fixed(seconds / 3600, all < 3600 ? 3 : 1)),
-      isPriced && h("td", {}, fixed((seconds / 3600) * usage.pricePerHour, 2)),
+      isPriced && h("td", {}, price((seconds / 3600) * usage.pricePerHour)),
       h("td", {}, percent(all > 0 ? seconds / all : null)),
     );
   return h(

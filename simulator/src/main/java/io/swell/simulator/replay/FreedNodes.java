@@ -93,6 +93,6 @@ public record FreedNodes(NodePoolConfig pool, double share, double others) {
     }
 
     private double wholeNodes(double replicas) {
-        return Math.max(pool.minNodes(), Math.ceil(others + replicas * share - 1e-6));
+        return Math.max(pool.minNodes(), Math.min(pool.maxNodes(), Math.ceil(others + replicas * share - 1e-6)));
     }
 }
