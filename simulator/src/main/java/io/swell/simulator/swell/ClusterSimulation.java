@@ -154,7 +154,7 @@ public final class ClusterSimulation {
             }
             nodes = needed > 0 ? Math.max(nodes, Math.ceil(needed / offered.getValue() - 1e-9)) : nodes;
         }
-        return nodes;
+        return Math.min(pool.maxNodes(), nodes);
     }
 
     private void finishRequests() {
