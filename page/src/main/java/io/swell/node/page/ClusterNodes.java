@@ -29,6 +29,9 @@ final class ClusterNodes {
     /** Akka gives every member a role for its data center. */
     private static final String DATA_CENTER = "dc-";
 
+    /** The provider {@code processes} marks its members with a role, to find them again. */
+    private static final String PROCESS_MARK = "swell-process:";
+
     private ClusterNodes() {}
 
     /**
@@ -63,7 +66,7 @@ final class ClusterNodes {
                             address,
                             unreachable.contains(member) ? "unreachable" : state(member, process),
                             member.getRoles().stream()
-                                    .filter(role -> !role.startsWith(DATA_CENTER))
+                                    .filter(role -> !role.startsWith(DATA_CENTER) && !role.startsWith(PROCESS_MARK))
                                     .sorted()
                                     .toList(),
                             address.equals(controller),
