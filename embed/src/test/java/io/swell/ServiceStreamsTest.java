@@ -15,9 +15,11 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.StreamRefs;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.RequestFailure;
+import io.swell.replica.KeyedCache;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.service.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -101,6 +103,14 @@ class ServiceStreamsTest {
         }
     }
 
+    interface Shelf {
+        String replicaOf(@Key String tenant);
+    }
+
+    interface Unkeyable {
+        void find(@Key byte[] tenant, @Key String other);
+    }
+
     record Counter() implements RequestHandler<Token, Source<Token, NotUsed>> {
         @Override
         public CompletionStage<Source<Token, NotUsed>> handle(Token last, RequestContext context) {
@@ -123,6 +133,15 @@ class ServiceStreamsTest {
                     CRASH.complete(() -> helper.tell("stop"));
                     return new Author(replica);
                 })
+                .service("shelf", Shelf.class, replica -> {
+                    KeyedCache<String, String> cache = KeyedCache.of(
+                            replica, 100, tenant -> replica.replica().suffix());
+                    return tenant -> {
+                        try (var lease = cache.get(tenant)) {
+                            return lease.value();
+                        }
+                    };
+                })
                 .handler("counter", replica -> new Counter())
                 .start();
         far = Swell.node(system("akka.cluster { roles = [handle], seed-nodes = [\"%s\"] }"
@@ -144,6 +163,7 @@ class ServiceStreamsTest {
                   many-slots { max-ongoing-requests = 100, replicas = 1 }
                   doomed.replicas = 1
                   counter.replicas = 1
+                  shelf.replicas = 3
                 }
                 """;
         SYSTEMS.add(ActorSystem.create(
@@ -246,6 +266,33 @@ class ServiceStreamsTest {
             assertThat(read(JavaFlowSupport.Source.fromPublisher(stream)).join())
                     .isEqualTo(tokens(40));
         }
+    }
+
+    @Test
+    void callsWithTheSameKeyMeetAtOneReplicaFromAllProcesses() {
+        List<List<String>> answers = new ArrayList<>();
+        for (Swell node : List.of(near, far)) {
+            Shelf shelf = node.client("shelf", Shelf.class);
+            while (IntStream.range(0, 30)
+                            .mapToObj(key -> shelf.replicaOf("early-" + key + Math.random()))
+                            .distinct()
+                            .count()
+                    < 3) {
+                Thread.onSpinWait(); // until this process knows all replicas
+            }
+            answers.add(IntStream.range(0, 20)
+                    .mapToObj(key -> shelf.replicaOf("tenant-" + key))
+                    .toList());
+        }
+
+        assertThat(answers.get(0)).isEqualTo(answers.get(1));
+    }
+
+    @Test
+    void keysWithoutATextOfTheirOwnAreRefused() {
+        assertThatThrownBy(() -> far.client("shelf", Unkeyable.class))
+                .hasMessageContaining("more than one @Key")
+                .hasMessageContaining("needs a toString()");
     }
 
     private static <T> CompletableFuture<List<T>> read(Source<T, ?> source) {

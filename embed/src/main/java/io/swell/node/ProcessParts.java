@@ -35,6 +35,7 @@ import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.running.KeyLookups;
 import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -108,6 +109,9 @@ public final class ProcessParts implements HandleRegistry {
         LeavingTime time =
                 new LeavingTime(Duration.ofNanos(shutdown.timeout(phase).toNanos()), config);
         ProcessParts parts = new ProcessParts(system, settings, handlers, time);
+        KeyLookups.get(system)
+                .countWith((deployment, wasLoaded) ->
+                        parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);

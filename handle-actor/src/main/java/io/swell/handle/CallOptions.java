@@ -13,25 +13,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallOptions {
 
-    private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null);
+    private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null, null);
 
     final boolean isIdempotent;
     final boolean isDetached;
     final @Nullable Priority priority;
     final @Nullable Duration timeout;
     final @Nullable String requestId;
+    final @Nullable String key;
 
     private CallOptions(
             boolean isIdempotent,
             boolean isDetached,
             @Nullable Priority priority,
             @Nullable Duration timeout,
-            @Nullable String requestId) {
+            @Nullable String requestId,
+            @Nullable String key) {
         this.isIdempotent = isIdempotent;
         this.isDetached = isDetached;
         this.priority = priority;
         this.timeout = timeout;
         this.requestId = requestId;
+        this.key = key;
     }
 
     /** The options of {@code call(request)}. */
@@ -54,14 +57,19 @@ public final class CallOptions {
         return DEFAULTS.withPriority(priority);
     }
 
+    /** The defaults, {@link #withKey}. */
+    public static CallOptions key(String key) {
+        return DEFAULTS.withKey(key);
+    }
+
     /** The request may run more than once, so it is retried and hedged as if the deployment were {@code idempotent}. */
     public CallOptions asIdempotent() {
-        return new CallOptions(true, isDetached, priority, timeout, requestId);
+        return new CallOptions(true, isDetached, priority, timeout, requestId, key);
     }
 
     /** For a handler's call that must outlive its request: it inherits neither deadline, cancellation nor priority. */
     public CallOptions asDetached() {
-        return new CallOptions(isIdempotent, true, priority, timeout, requestId);
+        return new CallOptions(isIdempotent, true, priority, timeout, requestId, key);
     }
 
     /** Replaces the priority of the request that the handler works on, or else {@link Priority#NORMAL}. */
@@ -71,7 +79,8 @@ public final class CallOptions {
                 isDetached,
                 Objects.requireNonNull(other, "priority must not be null"),
                 timeout,
-                requestId);
+                requestId,
+                key);
     }
 
     /** Replaces {@code request-timeout}, for all attempts together. Positive; at most 30 days. */
@@ -81,7 +90,8 @@ public final class CallOptions {
                 isDetached,
                 priority,
                 Objects.requireNonNull(other, "timeout must not be null"),
-                requestId);
+                requestId,
+                key);
     }
 
     /** Names the request in failures and for the handler: 1 to 128 visible ASCII characters without spaces. */
@@ -91,6 +101,18 @@ public final class CallOptions {
                 isDetached,
                 priority,
                 timeout,
-                Objects.requireNonNull(other, "requestId must not be null"));
+                Objects.requireNonNull(other, "requestId must not be null"),
+                key);
+    }
+
+    /** Calls with the same key prefer the same replica, from all processes. It is no guarantee: a full replica is passed over. */
+    public CallOptions withKey(String other) {
+        return new CallOptions(
+                isIdempotent,
+                isDetached,
+                priority,
+                timeout,
+                requestId,
+                Objects.requireNonNull(other, "key must not be null"));
     }
 }

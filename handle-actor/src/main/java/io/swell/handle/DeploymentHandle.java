@@ -212,7 +212,14 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         CompletionStage<RequestOutcome> outcome = AskPattern.ask(
                 handle,
                 replyTo -> new HandleCommand.Call(
-                        request, Optional.of(wait), replyTo, ticket, step.context(), chain, options.isIdempotent),
+                        request,
+                        Optional.of(wait),
+                        replyTo,
+                        ticket,
+                        step.context(),
+                        chain,
+                        options.isIdempotent,
+                        options.key),
                 wait.plus(ASK_MARGIN),
                 system.scheduler());
         Runnable cancel = () -> handle.tell(new HandleCommand.Cancel(ticket));

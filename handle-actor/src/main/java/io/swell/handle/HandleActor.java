@@ -237,6 +237,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 message.replyTo()::tell,
                 now,
                 timeout);
+        call.keyedBy(message.key());
         message.ticket().setNote(call);
         Optional<String> why = leaving ? Optional.of(LEAVING) : replicas().whyNotRunning();
         if (why.isPresent()) {

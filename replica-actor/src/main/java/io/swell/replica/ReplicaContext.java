@@ -23,6 +23,9 @@ public interface ReplicaContext {
 
     ActorSystem<?> system();
 
+    /** Counts a look-up of a key for the page and the metrics. {@link KeyedCache} does so itself. */
+    default void countKey(boolean wasLoaded) {}
+
     /** The dispatcher of replicas; blocking is allowed. */
     Executor executor();
 

@@ -8,10 +8,12 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A method that callers can call. In its types, variables are replaced by what the service's interface binds them to. */
@@ -44,6 +46,7 @@ public final class ServiceMethod {
     private final List<Parameter> parameters;
     private final Type resultType;
     private final boolean isIdempotent;
+    private final OptionalInt key;
 
     ServiceMethod(Class<?> service, Method method) {
         GenericTypes types = GenericTypes.of(service);
@@ -54,6 +57,9 @@ public final class ServiceMethod {
                 .map(it -> new Parameter(it.getName(), types.resolve(it.getParameterizedType()), isOptional(it)))
                 .toList();
         this.resultType = kind == Kind.BLOCKING ? returned : contentOf(returned);
+        this.key = IntStream.range(0, parameters.size())
+                .filter(place -> method.getParameters()[place].isAnnotationPresent(Key.class))
+                .findFirst();
         this.isIdempotent = Stream.of(method, method.getDeclaringClass(), service)
                 .anyMatch(it -> it.isAnnotationPresent(Idempotent.class));
     }
@@ -106,6 +112,11 @@ public final class ServiceMethod {
         return Arrays.stream(method.getExceptionTypes())
                 .filter(type -> !TOO_GENERAL.contains(type))
                 .toList();
+    }
+
+    /** The index of the parameter that is its {@link Key}. */
+    public OptionalInt key() {
+        return key;
     }
 
     /** Whether it is {@link Idempotent}. */

@@ -29,6 +29,7 @@ final class RequestMeters {
             "retries", "Requests that were repeated at another replica.",
             "hedges", "Slow requests that were also sent to a second replica.",
             "refusals", "Requests, retries and hedges that were not sent to a replica.",
+            "keys", "Look-ups in the keyed caches of replicas.",
             "outliers", "Times that a replica began to get fewer calls.");
 
     /**
@@ -124,6 +125,7 @@ final class RequestMeters {
 
     void happened(DeploymentId deployment, CallEvent event) {
         Meters meters = byDeployment.computeIfAbsent(deployment.name(), name -> Meters.of(name, registry));
+        meters.isUsed().set(true); // a node that only runs replicas answers no caller
         Objects.requireNonNull(meters.events().get(event)).increment();
     }
 

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -83,6 +84,11 @@ public final class ServiceClient implements InvocationHandler {
             return runHere(proxy, called, arguments);
         }
         CallOptions ofMethod = method.method().isIdempotent() ? options.asIdempotent() : options;
+        OptionalInt place = method.method().key();
+        Object key = place.isPresent() ? arguments[place.getAsInt()] : null;
+        if (key != null) {
+            ofMethod = ofMethod.withKey(key.toString());
+        }
         if (method.method().kind() == ServiceMethod.Kind.STREAM) {
             Flow.Publisher<Object> stream = handle.stream(ofMethod, method.call(arguments), contentOf(method));
             return called.getReturnType() == Source.class ? JavaFlowSupport.Source.fromPublisher(stream) : stream;

@@ -28,6 +28,8 @@ public final class Attempt {
 
     /** What happens at its due time. */
     enum Due {
+        /** It no longer waits for the replica of its key. */
+        ANY_REPLICA,
         HEDGE,
         DEADLINE,
         /** The replica is told that no caller waits for an answer, and replies if it does not have the request. */

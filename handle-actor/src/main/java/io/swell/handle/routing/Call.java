@@ -42,6 +42,13 @@ public final class Call {
     /** Whether the meter has counted it as over the SLO. */
     boolean countedLate;
 
+    /** Null for none. */
+    @Nullable
+    String key;
+
+    /** Whether it has waited for its key's replica as long as it may. */
+    boolean takesAnyReplica;
+
     /** A call that arrives now. */
     public Call(
             Object content,
@@ -58,6 +65,11 @@ public final class Call {
         this.caller = caller;
         this.arrivedNanos = nowNanos;
         this.deadlineNanos = nowNanos + timeoutNanos;
+    }
+
+    /** Sets the key by which it prefers a replica; null for none. */
+    public void keyedBy(@Nullable String given) {
+        key = given;
     }
 
     public Object content() {

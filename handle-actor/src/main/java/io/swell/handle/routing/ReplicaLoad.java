@@ -26,6 +26,11 @@ public final class ReplicaLoad {
     /** Until room that no message announces is checked for again: 10 ms, which is as exact as Akka's timer. */
     static final long SHORTEST_PAUSE_NANOS = 10_000_000;
 
+    /** For {@link KeyedChoice}: the hash of its id, and its recent calls with keys. */
+    final long nameHash;
+
+    final AtomicInteger keyedCalls = new AtomicInteger();
+
     private final ReplicaId replica;
     private final AtomicInteger reserved = new AtomicInteger();
     private final ReplicaScore score = new ReplicaScore();
@@ -52,6 +57,7 @@ public final class ReplicaLoad {
 
     public ReplicaLoad(ReplicaId replica) {
         this.replica = replica;
+        this.nameHash = KeyedChoice.hash(replica.suffix());
     }
 
     public ReplicaId replica() {

@@ -61,6 +61,14 @@ final class ReplicaPicker {
         Tried canary = running.tried();
         ReplicaLoad chosen = canary != null && canary.share().isDue() ? reserve(canary.replicas(), this::fits) : null;
         boolean isCanary = chosen != null;
+        if (chosen == null && call.key != null) {
+            KeyedChoice choice = new KeyedChoice(running.replicas(), call.key);
+            ReplicaLoad preferred = mayWaitForKey() ? choice.first(it -> it.isUsable() && isSound(it)) : null;
+            if (preferred != null && !fits(preferred)) {
+                return running.hasRoom(nowNanos) ? new WaitFor(List.of(preferred)) : WaitForAny.INSTANCE;
+            }
+            chosen = choice.reserve(max, it -> fits(it) && isSound(it));
+        }
         if (chosen == null) {
             chosen = running.history().hasOutliers() ? soundOrOutlier() : reserve(running.replicas(), this::fits);
         }
@@ -97,6 +105,18 @@ final class ReplicaPicker {
             outlier.score().probed(nowNanos);
         }
         return outlier;
+    }
+
+    /** Only a call that has had to wait anyway: others wait behind it, and use the slots that it leaves. */
+    private boolean mayWaitForKey() {
+        return !call.takesAnyReplica
+                && !call.isRepeated()
+                && call.chain().spareSlots() == 0
+                && call.ageNanos(nowNanos) >= ReplicaLoad.SHORTEST_PAUSE_NANOS;
+    }
+
+    private boolean isSound(ReplicaLoad replica) {
+        return !replica.score().isAvoided(nowNanos);
     }
 
     private boolean mayUse(ReplicaLoad replica) {

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestDispatcher {
 
+    /** A call waits for the replica of its key for a tenth of the time that it has waited for any. */
+    private static final int KEY_WAIT_DIVISOR = 10;
+
     final OngoingRequests ongoing;
     final HandleSettings settings;
     private final CallQueue queue;
@@ -79,6 +82,7 @@ public final class RequestDispatcher {
     public void dispatch(long now) {
         for (Attempt due = ongoing.attempts.firstDue(now); due != null; due = ongoing.attempts.firstDue(now)) {
             switch (due.due) {
+                case ANY_REPLICA -> endWaitForKey(due);
                 case HEDGE -> hedge(due, now);
                 case DEADLINE -> timeOut(due, now);
                 case REMINDER -> remind(due, now);
@@ -175,8 +179,26 @@ public final class RequestDispatcher {
             send(next, slot.replica(), now);
         } else if (pick instanceof WaitFor waitFor) {
             queue.park(next, waitFor.replicas());
+            limitWaitForKey(next, now);
         }
         return pick != ReplicaPicker.WaitForAny.INSTANCE;
+    }
+
+    private void limitWaitForKey(Attempt parked, long now) {
+        Call call = parked.call();
+        long waitNanos = call.ageNanos(now) / KEY_WAIT_DIVISOR;
+        if (call.key != null && !call.isRepeated() && parked.due != Due.ANY_REPLICA) {
+            ongoing.attempts.schedule(parked, Due.ANY_REPLICA, now + Math.min(waitNanos, call.remainingNanos(now) / 2));
+        }
+    }
+
+    private void endWaitForKey(Attempt attempt) {
+        attempt.call().takesAnyReplica = true;
+        ongoing.attempts.schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
+        if (attempt.stage == Stage.WAITING) {
+            queue.remove(attempt);
+            queue.add(attempt);
+        }
     }
 
     private boolean sendParked(int lowestRank, long now) {

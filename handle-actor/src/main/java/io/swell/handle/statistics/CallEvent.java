@@ -1,6 +1,6 @@
 package io.swell.handle.statistics;
 
-/** Something that a handle did to protect a call or its deployment. Counted for metrics and the page. */
+/** Something that a handle did to protect a call or its deployment, or a replica's look-up of a key. Counted for metrics and the page. */
 public enum CallEvent {
     RETRY_REPLICA_LOST("retries", "replica_lost"),
     RETRY_UNREACHABLE("retries", "unreachable"),
@@ -15,7 +15,9 @@ public enum CallEvent {
     /** A retry or a hedge was not sent. */
     REFUSED_BUDGET("refusals", "retry_budget"),
     OUTLIER_FAILING("outliers", "failing"),
-    OUTLIER_SLOW("outliers", "slow");
+    OUTLIER_SLOW("outliers", "slow"),
+    KEY_HIT("keys", "hit"),
+    KEY_MISS("keys", "miss");
 
     private final String kind;
     private final String reason;

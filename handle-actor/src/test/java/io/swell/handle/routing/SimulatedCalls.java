@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The handles of one process and their replicas, in simulated time. */
 final class SimulatedCalls {
@@ -73,6 +74,16 @@ final class SimulatedCalls {
     }
 
     void call(int handleNumber, Work work, int priority, long timeoutNanos, Consumer<RequestOutcome> caller) {
+        call(handleNumber, work, null, priority, timeoutNanos, caller);
+    }
+
+    void call(
+            int handleNumber,
+            Work work,
+            @Nullable String key,
+            int priority,
+            long timeoutNanos,
+            Consumer<RequestOutcome> caller) {
         Handle handle = handles.computeIfAbsent(handleNumber, number -> new Handle());
         Call call = new Call(
                 work,
@@ -82,6 +93,7 @@ final class SimulatedCalls {
                 outcome -> clock.after(0, () -> caller.accept(outcome)),
                 clock.now,
                 timeoutNanos);
+        call.keyedBy(key);
         handle.turn(() -> handle.dispatcher.call(call, clock.now));
     }
 

@@ -60,6 +60,11 @@ record SpawningContext(
     }
 
     @Override
+    public void countKey(boolean wasLoaded) {
+        KeyLookups.get(system).count(replica.deployment(), wasLoaded);
+    }
+
+    @Override
     public void recordMetric(String name, double value) {
         metrics.record(name, value);
     }

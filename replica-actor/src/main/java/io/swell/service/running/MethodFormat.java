@@ -1,13 +1,16 @@
 package io.swell.service.running;
 
+import io.swell.service.Key;
 import io.swell.service.ServiceMethod;
 import io.swell.shared.protocol.payload.DeclaredType;
+import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,26 @@ public final class MethodFormat {
         method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
         problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
         method.exceptions().forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
+        if (Arrays.stream(method.method().getParameters())
+                        .filter(it -> it.isAnnotationPresent(Key.class))
+                        .count()
+                > 1) {
+            problems.add(method + " has more than one @Key; make them one record");
+        }
+        method.key().stream()
+                .mapToObj(method.parameters()::get)
+                .filter(key -> !hasOwnText(GenericTypes.rawClass(key.type())))
+                .forEach(key -> problems.add(nameOf(method, key) + " is a @Key, so its class needs a toString()"));
         return problems;
+    }
+
+    private static boolean hasOwnText(Class<?> type) {
+        return type.isPrimitive()
+                || type.isInterface()
+                || Arrays.stream(type.getMethods())
+                        .anyMatch(it -> it.getName().equals("toString")
+                                && it.getParameterCount() == 0
+                                && it.getDeclaringClass() != Object.class);
     }
 
     private static String nameOf(ServiceMethod method, ServiceMethod.Parameter parameter) {

@@ -23,6 +23,7 @@ public sealed interface HandleCommand {
      * @param ticket with which the caller can cancel the request
      * @param context goes along with the request
      * @param idempotent whether it may run more than once, even if the deployment is not declared so
+     * @param key by which it prefers a replica; null for none
      */
     record Call(
             Object request,
@@ -31,8 +32,21 @@ public sealed interface HandleCommand {
             Ticket ticket,
             CallContext context,
             CallChain chain,
-            boolean idempotent)
+            boolean idempotent,
+            @Nullable String key)
             implements HandleCommand {
+
+        /** A call without a key. */
+        public Call(
+                Object request,
+                Optional<Duration> timeout,
+                ActorRef<RequestOutcome> replyTo,
+                Ticket ticket,
+                CallContext context,
+                CallChain chain,
+                boolean idempotent) {
+            this(request, timeout, replyTo, ticket, context, chain, idempotent, null);
+        }
 
         /** A call of normal priority that is not part of a chain. */
         public Call(

@@ -33,7 +33,7 @@ public record NotableRequests(
     /**
      * How often something happened for one reason.
      *
-     * @param kind {@code retries}, {@code hedges}, {@code refusals} or {@code outliers}
+     * @param kind {@code retries}, {@code hedges}, {@code refusals}, {@code outliers} or {@code keys}
      */
     public record Count(String kind, String reason, long count) {}
 
