@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses hosts for new replicas of one deployment. Of the hosts that can be reached, do not leave and have room, it
  * takes the one with the fewest recent failed or long starts of the deployment: a broken host is also the emptiest one,
- * which would be chosen for ever. Hosts whose processors are used up come last. Otherwise first come hosts that stay anyway, over which replicas are spread: the one with the
+ * which would be chosen for ever. Hosts whose processors are used up come last. Then the zone with the fewest of its replicas
+ * is taken. Within it first come hosts that stay anyway, over which replicas are spread: the one with the
  * fewest of its replicas, then with most room, then the first in order. Nodes of pools come last, by {@link Packing}.
  */
 final class Placement {
@@ -24,6 +25,7 @@ final class Placement {
     private final List<Host> candidates;
     private final ResourceAmounts need;
     private final Map<ProcessId, Integer> replicas = new HashMap<>();
+    private final Map<String, Integer> inZones = new HashMap<>();
     private final Comparator<Host> order;
 
     Placement(
@@ -33,14 +35,28 @@ final class Placement {
             ToIntFunction<ProcessId> failuresOn) {
         this.candidates = hosts.stream().filter(Host::takesReplicas).toList();
         this.need = need;
-        placed.forEach(replica -> replicas.merge(replica.host().id(), 1, Integer::sum));
+        placed.forEach(replica -> count(replica.host()));
         this.order = Comparator.<Host>comparingInt(host -> failuresOn.applyAsInt(host.id()))
                 .thenComparing(Host::isUsedUp)
+                .thenComparingInt(this::zoneRank)
                 .thenComparingLong(host -> host.isRemovable() ? packingRank(host) : -1)
                 .thenComparingInt(host -> replicas.getOrDefault(host.id(), 0))
                 .thenComparing(Comparator.comparingDouble((Host host) -> host.roomFor(need))
                         .reversed())
                 .thenComparing(Host::id);
+    }
+
+    private void count(Host host) {
+        replicas.merge(host.id(), 1, Integer::sum);
+        inZones.merge(host.node().zone(), 1, Integer::sum);
+    }
+
+    /** A zone is no reason to keep a node with scarce resources that the replica would leave unused. */
+    private int zoneRank(Host host) {
+        boolean isWasted = host.isRemovable()
+                && !need.amounts().isEmpty()
+                && Packing.scarceKinds(host.resources()) > Packing.scarceKinds(need);
+        return isWasted ? Integer.MAX_VALUE : inZones.getOrDefault(host.node().zone(), 0);
     }
 
     /** Replicas that declare no resources are spread, since all of them would fit on one node. */
@@ -69,7 +85,7 @@ final class Placement {
                                 ? order
                                 : Comparator.comparing((Host host) -> !host.id().equals(reserved))
                                         .thenComparing(order));
-        chosen.ifPresent(host -> replicas.merge(host.id(), 1, Integer::sum));
+        chosen.ifPresent(this::count);
         return chosen;
     }
 

@@ -9,7 +9,8 @@ import java.util.Map;
 
 /**
  * Which replicas go first when there are too many: those still starting (no request uses them), then those on hosts
- * that cannot be reached, then those that hang, then those with the fewest requests that a drain might lose, then those on
+ * that cannot be reached, then those that hang, then those of the most crowded zone,
+ * then those with the fewest requests that a drain might lose, then those on
  * the emptiest node of a pool (so that it can go), then those on the most crowded host (what is left stays spread), then the newest.
  */
 final class VictimOrder {
@@ -39,7 +40,7 @@ final class VictimOrder {
         Map<Host, Double> fills = new HashMap<>();
         Comparator<Host> emptiestFirst = Comparator.comparing((Host host) -> !host.isRemovable())
                 .thenComparing((one, other) -> one.isRemovable() ? compareFills(one, other, fills) : 0);
-        return replicas.stream()
+        return spreadOverZones(replicas.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
                         .thenComparing(VictimOrder::works)
@@ -48,6 +49,22 @@ final class VictimOrder {
                         .thenComparing(
                                 Comparator.<Replica>comparingInt(levels::get).reversed())
                         .thenComparing(NEWEST_FIRST))
+                .toList());
+    }
+
+    /** By levels, as for hosts. Within one zone the order stays. */
+    private static List<Replica> spreadOverZones(List<Replica> ranked) {
+        Map<String, Integer> left = new HashMap<>();
+        ranked.forEach(replica -> left.merge(replica.host().node().zone(), 1, Integer::sum));
+        Map<Replica, Integer> levels = new HashMap<>();
+        ranked.forEach(
+                replica -> levels.put(replica, left.merge(replica.host().node().zone(), -1, Integer::sum)));
+        return ranked.stream()
+                .sorted(Comparator.comparing(Replica::isRunning)
+                        .thenComparing(replica -> replica.host().isReachable())
+                        .thenComparing(VictimOrder::works)
+                        .thenComparing(
+                                Comparator.<Replica>comparingInt(levels::get).reversed()))
                 .toList();
     }
 

@@ -37,6 +37,7 @@ final class Consolidation {
     private static final double FULL = 0.85;
 
     private final Layout layout;
+    private final ZoneSpread zones;
     private final Map<Pool, List<Surplus>> surplus = new HashMap<>();
     private final Map<ProcessId, String> reasons = new HashMap<>();
     /** Open nodes that stay so far, and on which some replica fits. */
@@ -47,6 +48,7 @@ final class Consolidation {
     /** Takes room of the layout for the replicas that would move. */
     Consolidation(Layout layout) {
         this.layout = layout;
+        this.zones = new ZoneSpread(layout.open);
         List<Shape> shapes = List.copyOf(layout.shapesInUse());
         Map<Pool, Integer> left = new HashMap<>();
         for (Room room : layout.open) {
@@ -108,7 +110,7 @@ final class Consolidation {
         for (Held replica : replicas) {
             String obstacle = move(replica, from, moves);
             if (!obstacle.isEmpty()) {
-                undo(moves);
+                undo(moves, from);
                 if (wasDestination) {
                     destinations.add(from);
                 }
@@ -157,12 +159,15 @@ final class Consolidation {
         if (shape.isNothing()) {
             return deployment + " declares no resources, so it is unknown where else it fits";
         }
-        Room to = Layout.best(destinations, shape, demand.version(), twin(deployment, from));
+        List<Room> allowed = zones.allowed(deployment, from, destinations);
+        Room to = Layout.best(allowed, shape, demand.version(), twin(deployment, from));
         if (to == null) {
-            return "a replica of " + deployment + " fits on no other node";
+            return "a replica of " + deployment + " fits on no other node"
+                    + (allowed.size() < destinations.size() ? " that keeps it spread over zones" : "");
         }
         moves.add(new Move(deployment, shape, to, to.serves));
         to.take(shape, 1);
+        zones.move(deployment, from, to);
         to.serves = true;
         return "";
     }
@@ -176,10 +181,11 @@ final class Consolidation {
         return null;
     }
 
-    private static void undo(List<Move> moves) {
+    private void undo(List<Move> moves, Room from) {
         for (int i = moves.size() - 1; i >= 0; i--) {
             Move move = moves.get(i);
             move.to().take(move.shape(), -1);
+            zones.move(move.deployment(), move.to(), from);
             move.to().serves = move.servedBefore();
         }
     }

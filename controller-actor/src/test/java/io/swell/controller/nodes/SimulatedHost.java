@@ -41,6 +41,7 @@ final class SimulatedHost {
     final ResourceAmounts resources;
     final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
     final List<ReplicaId> cutOff = new ArrayList<>();
+    String zone = "";
     boolean isOlder;
     boolean mayRunController;
     boolean sealed;
@@ -109,7 +110,8 @@ final class SimulatedHost {
                 "")));
         boolean withoutDeadline = replicas.values().stream()
                 .anyMatch(hosted -> hosted.phase == ReplicaPhase.DRAINING && hosted.deadlineMicros == Long.MAX_VALUE);
-        HostNode node = pool.isEmpty() ? HostNode.OUTSIDE : new HostNode(pool, id, sealed, withoutDeadline, jobs(now));
+        HostNode node =
+                pool.isEmpty() ? HostNode.OUTSIDE : new HostNode(pool, id, sealed, withoutDeadline, jobs(now), zone);
         return new HostChanges(
                 process,
                 HostChanges.EVERYTHING,

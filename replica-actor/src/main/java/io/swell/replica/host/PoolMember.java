@@ -38,11 +38,12 @@ final class PoolMember {
 
     HostNode toReport() {
         if (!hasPool()) {
-            return HostNode.OUTSIDE;
+            return new HostNode("", "", false, false, 0, settings.zone());
         }
         reportedAtRisk = atRisk();
         boolean withoutDeadline = inventory.all().stream().anyMatch(HostedEntry::drainsWithoutDeadline);
-        return new HostNode(settings.pool(), settings.nodeId(), sealed, withoutDeadline, reportedAtRisk);
+        return new HostNode(
+                settings.pool(), settings.nodeId(), sealed, withoutDeadline, reportedAtRisk, settings.zone());
     }
 
     private int atRisk() {

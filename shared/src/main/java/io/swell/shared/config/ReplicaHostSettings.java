@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param replacementTimeout how long a process that leaves waits for its replicas to be replaced elsewhere
  * @param pool the node pool that started this process; empty for none
  * @param nodeId under which the pool's provider lists this process; empty without a pool
+ * @param zone nodes that may fail together have the same one; empty for none
  */
 public record ReplicaHostSettings(
         ResourceAmounts resources,
@@ -25,7 +26,8 @@ public record ReplicaHostSettings(
         String dispatcher,
         Duration replacementTimeout,
         String pool,
-        String nodeId) {
+        String nodeId,
+        String zone) {
 
     /** That of a host name, and of a pod. */
     private static final int LONGEST_ID = 253;
@@ -47,7 +49,19 @@ public record ReplicaHostSettings(
                 .that(pool.isEmpty() || DeploymentId.isLegal(pool), "pool", DeploymentId.RULE, pool)
                 .that(pool.isEmpty() || !nodeId.isBlank(), "node-id", "must be set if pool is", "''", "pool")
                 .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
+                .that(zone.length() <= LONGEST_ID, "zone", "must have at most 253 characters", zone)
                 .orThrow();
+    }
+
+    /** Of a process in no zone. */
+    public ReplicaHostSettings(
+            ResourceAmounts resources,
+            Duration reportInterval,
+            String dispatcher,
+            Duration replacementTimeout,
+            String pool,
+            String nodeId) {
+        this(resources, reportInterval, dispatcher, replacementTimeout, pool, nodeId, "");
     }
 
     /** Of a process in no pool. */
@@ -65,6 +79,7 @@ public record ReplicaHostSettings(
                 section.text("dispatcher"),
                 section.duration("replacement-timeout"),
                 section.read("pool", NAME),
-                section.read("node-id", NAME)));
+                section.read("node-id", NAME),
+                section.read("zone", NAME)));
     }
 }

@@ -1,5 +1,7 @@
 package io.swell.shared.protocol.hosts;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+
 /**
  * What a replica host reports of its node.
  *
@@ -8,9 +10,19 @@ package io.swell.shared.protocol.hosts;
  * @param sealed whether the host is empty and refuses all starts, for ever
  * @param drainsWithoutDeadline whether one of its replicas does; a new controller must not end it
  * @param requestsAtRisk requests in progress that the end of the node might cut off; reported when it halves or doubles
+ * @param zone empty for none
  */
-public record HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {
+public record HostNode(
+        String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk, String zone) {
 
     /** Of a node in no pool. */
     public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public HostNode {}
+
+    /** Of a node in no zone. */
+    public HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {
+        this(pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, "");
+    }
 }
