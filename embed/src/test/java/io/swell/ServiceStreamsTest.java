@@ -14,7 +14,9 @@ import akka.stream.javadsl.SinkQueueWithCancel;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.StreamRefs;
 import com.typesafe.config.ConfigFactory;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.handle.RequestFailure;
+import io.swell.node.metrics.NodeMetrics;
 import io.swell.replica.KeyedCache;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
@@ -286,6 +288,26 @@ class ServiceStreamsTest {
         }
 
         assertThat(answers.get(0)).isEqualTo(answers.get(1));
+    }
+
+    @Test
+    void theNodeOfAReplicaCountsTheHitsOfItsCache() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        NodeMetrics.get(SYSTEMS.get(0)).add(registry);
+        Shelf shelf = far.client("shelf", Shelf.class);
+
+        IntStream.range(0, 10).forEach(any -> shelf.replicaOf("counted"));
+
+        double hits = registry.get("swell.keys")
+                .tags("deployment", "shelf", "reason", "hit")
+                .counter()
+                .count();
+        double misses = registry.get("swell.keys")
+                .tags("deployment", "shelf", "reason", "miss")
+                .counter()
+                .count();
+        assertThat(misses).isBetween(1.0, 3.0);
+        assertThat(hits + misses).isEqualTo(10);
     }
 
     @Test

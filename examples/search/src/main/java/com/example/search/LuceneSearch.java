@@ -1,5 +1,6 @@
 package com.example.search;
 
+import io.swell.replica.KeyedCache;
 import com.typesafe.config.Config;
 import io.swell.replica.Reconfigurable;
 import io.swell.replica.ReplicaContext;
@@ -8,30 +9,31 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.apache.lucene.util.IOUtils;
 
 /** Each folder below {@code root} is a tenant. A replica indexes one when it is first asked for it. */
 public final class LuceneSearch implements Search, Reconfigurable, AutoCloseable {
 
+    private static final int TENANTS_PER_REPLICA = 20;
+
     private final Path root;
-    private final Map<String, TenantIndex> indexes = new ConcurrentHashMap<>();
+    private final KeyedCache<String, TenantIndex> indexes;
     private volatile int pageSize;
 
     public LuceneSearch(ReplicaContext replica) {
         root = Path.of(replica.config().getString("root"));
+        indexes = KeyedCache.of(replica, TENANTS_PER_REPLICA, tenant -> TenantIndex.of(root.resolve(tenant)));
         reconfigure(replica.config());
     }
 
     @Override
     public Page<Hit> find(String tenant, String query) throws UnknownTenant {
-        if (!indexes.containsKey(tenant) && !tenants().contains(tenant)) {
+        if (!tenants().contains(tenant)) {
             throw new UnknownTenant(tenant);
         }
-        return indexes.computeIfAbsent(tenant, name -> TenantIndex.of(root.resolve(name)))
-                .find(query, pageSize);
+        try (var index = indexes.get(tenant)) {
+            return index.value().find(query, pageSize);
+        }
     }
 
     @Override
@@ -57,7 +59,7 @@ public final class LuceneSearch implements Search, Reconfigurable, AutoCloseable
     }
 
     @Override
-    public void close() throws IOException {
-        IOUtils.close(indexes.values());
+    public void close() {
+        indexes.close();
     }
 }

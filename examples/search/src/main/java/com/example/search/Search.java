@@ -1,5 +1,6 @@
 package com.example.search;
 
+import io.swell.service.Key;
 import io.swell.service.Idempotent;
 import java.util.List;
 
@@ -8,7 +9,7 @@ import java.util.List;
 public interface Search {
 
     /** The best paragraphs for some words, with the operators of Lucene's simple syntax: {@code "a phrase" -without prefix*}. */
-    Page<Hit> find(String tenant, String query) throws UnknownTenant;
+    Page<Hit> find(@Key String tenant, String query) throws UnknownTenant;
 
     List<String> tenants();
 
