@@ -114,7 +114,7 @@ public final class NodeKills implements Bench {
                     .must(Must.atMost("jobs cut off", "", 0, queue.cutOff()));
         }
 
-        /** Also downs it, since the failure detector is patient. */
+        /** Also downs it, which saves the wait for the split brain resolver. */
         private void kill(Controller controller) {
             try (ChildJvm jvm = controller.jvm()) {
                 jvm.kill();
