@@ -1,8 +1,9 @@
 package com.example.search;
 
-import io.swell.service.Key;
 import io.swell.service.Idempotent;
+import io.swell.service.Key;
 import java.util.List;
+import java.util.concurrent.Flow;
 
 /** Searches the files of a tenant. Callers and replicas share only this file. */
 @Idempotent
@@ -10,6 +11,9 @@ public interface Search {
 
     /** The best paragraphs for some words, with the operators of Lucene's simple syntax: {@code "a phrase" -without prefix*}. */
     Page<Hit> find(@Key String tenant, String query) throws UnknownTenant;
+
+    /** All matching paragraphs, the best first, as fast as the subscriber takes them. It may get an {@link UnknownTenant}. */
+    Flow.Publisher<Hit> findAll(@Key String tenant, String query) throws UnknownTenant;
 
     List<String> tenants();
 

@@ -77,19 +77,35 @@ final class TenantIndex implements Closeable {
     }
 
     Page<Hit> find(String words, int most) {
-        SimpleQueryParser parser = new SimpleQueryParser(ENGLISH, "text");
-        parser.setDefaultOperator(BooleanClause.Occur.MUST);
-        Query query = parser.parse(words);
         try {
-            List<Hit> hits = new ArrayList<>();
-            for (ScoreDoc match : searcher.search(query, most).scoreDocs) {
-                Document found = searcher.storedFields().document(match.doc);
-                hits.add(new Hit(found.get("file"), found.getField("line").numericValue().intValue(), found.get("text")));
-            }
-            return new Page<>(hits, searcher.count(query));
+            return new Page<>(after(null, words, most).stream().map(this::hit).toList(), searcher.count(parse(words)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The matches that follow {@code last}, the best first; from the beginning if it is null. */
+    List<ScoreDoc> after(ScoreDoc last, String words, int most) {
+        try {
+            return List.of(searcher.searchAfter(last, parse(words), most).scoreDocs);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Hit hit(ScoreDoc match) {
+        try {
+            Document found = searcher.storedFields().document(match.doc);
+            return new Hit(found.get("file"), found.getField("line").numericValue().intValue(), found.get("text"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Query parse(String words) {
+        SimpleQueryParser parser = new SimpleQueryParser(ENGLISH, "text");
+        parser.setDefaultOperator(BooleanClause.Occur.MUST);
+        return parser.parse(words);
     }
 
     @Override
