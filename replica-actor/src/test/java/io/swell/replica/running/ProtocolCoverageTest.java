@@ -19,6 +19,8 @@ final class ProtocolCoverageTest {
                         HostCommand.IntroduceController.class,
                         HostCommand.StartReplica.class,
                         HostCommand.DrainReplica.class,
+                        HostCommand.SealHost.class,
+                        HostCommand.ReconfigureReplica.class,
                         HostCommand.StopReplica.class,
                         HostCommand.CountRequests.class,
                         HostCommand.CheckHandlers.class,

@@ -165,9 +165,12 @@ final class ReplicaLifeTest {
         fixture.time.timePasses(GRACE);
 
         assertThat(fixture.expectFailure(1))
-                .hasToString(
-                        "RequestFailed[requestId=1, errorType=ReplicaStopped, message=replica summarizer#a1 did not"
-                                + " finish it within graceful-shutdown-timeout, 20000 ms, inLine=false, crashed=false]");
+                .extracting("errorType", "message", "inLine", "crashed")
+                .containsExactly(
+                        "ReplicaStopped",
+                        "replica summarizer#a1 did not finish it within graceful-shutdown-timeout, 20000 ms",
+                        false,
+                        false);
         fixture.host.expectMessage(new ReplicaNews.Drained(REPLICA));
         assertThat(begun.context().isAbandoned()).isTrue();
         begun.promise().complete("too late");
