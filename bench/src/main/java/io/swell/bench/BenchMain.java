@@ -12,6 +12,8 @@ import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
+import io.swell.bench.services.KeyedCalls;
+import io.swell.bench.services.ServiceStreams;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -96,6 +98,8 @@ public final class BenchMain {
         benches.put("fleet", new Fleet());
         benches.put("calls", new Calls());
         benches.put("batches", new Batches());
+        benches.put("streams", new ServiceStreams());
+        benches.put("keys", new KeyedCalls());
         benches.put("kills", TroubledCalls.KILLS);
         benches.put("failures", TroubledCalls.FAILURES);
         benches.put("overload", TroubledCalls.OVERLOAD);
