@@ -20,7 +20,6 @@ import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
-import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -46,22 +45,19 @@ public final class ReplicaActor {
 
     private enum TimeIsOver implements ReplicaCommand.Local {
         UNTIL_NEXT_CHECK,
-        FOR_DRAINING,
-        FOR_STOPPING
+        FOR_DRAINING
     }
 
-    private record StartEnded(Outcome outcome) implements ReplicaCommand.Local {}
+    record StartEnded(Outcome outcome) implements ReplicaCommand.Local {}
 
     private enum WorkIsIdle implements ReplicaCommand.Local {
         INSTANCE
     }
 
-    private record StopEnded(Outcome outcome) implements ReplicaCommand.Local {}
-
     private final ActorContext<ReplicaCommand> context;
     private final TimerScheduler<ReplicaCommand> timers;
     private final ReplicaId replica;
-    private String version;
+    private final ReplicaVersion version;
     private final Duration gracefulShutdownTimeout;
     private final GuardedHandler handler;
     private final ActorRef<HostCommand> host;
@@ -73,11 +69,8 @@ public final class ReplicaActor {
     private final Answers answers;
     private final FailedStarts failedStarts;
     private final ReplicaLog log;
-    /** Its end is not logged either: starts may fail for days. */
-    private boolean hasFailedToStart;
-
+    private final ReplicaEnd end;
     private boolean hasDrained;
-    private boolean hasRefusedConfiguration;
 
     public static Props props(String dispatcher) {
         return MailboxSelector.fromConfig(ReplicaMailbox.CONFIG_PATH).withDispatcherFromConfig(dispatcher);
@@ -126,7 +119,7 @@ public final class ReplicaActor {
         this.context = context;
         this.timers = timers;
         this.replica = replica;
-        this.version = spec.version();
+        this.version = new ReplicaVersion(replica, spec.version(), handler, log);
         this.gracefulShutdownTimeout = spec.gracefulShutdownTimeout();
         this.handler = handler;
         this.host = host;
@@ -152,6 +145,7 @@ public final class ReplicaActor {
                 () -> self.tell(WorkIsIdle.INSTANCE));
         this.work = handler.ownWork(site)
                 .orElseGet(() -> new ServedCalls(site, context, timers, handler, answers, fitness, host::tell));
+        this.end = new ReplicaEnd(context, timers, gracefulShutdownTimeout, handler, work, answers, log);
     }
 
     private Behavior<ReplicaCommand> start(ReplicaContext userContext) {
@@ -172,7 +166,10 @@ public final class ReplicaActor {
     private Behavior<ReplicaCommand> running() {
         return phase(false)
                 .onMessage(Execute.class, this::toWork)
-                .onMessage(Reconfigure.class, this::reconfigure)
+                .onMessage(Reconfigure.class, order -> {
+                    host.tell(version.change(order));
+                    return Behaviors.same();
+                })
                 .onMessageEquals(TimeIsOver.UNTIL_NEXT_CHECK, this::check)
                 .onMessageEquals(Order.DRAIN, () -> drainInTime(false))
                 .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(false))
@@ -196,63 +193,34 @@ public final class ReplicaActor {
                 .build();
     }
 
-    /** Waits for the end of the start, stops the handler, then ends; at most until its timeout. */
-    private Behavior<ReplicaCommand> stopping() {
-        return BehaviorBuilder.<ReplicaCommand>create()
-                .onMessage(Execute.class, execute -> refuse(execute, true))
-                .onMessage(Abandon.class, this::toWork)
-                .onMessage(StartEnded.class, ended -> stopHandler())
-                .onMessage(StopEnded.class, this::onStopEnded)
-                .onMessageEquals(TimeIsOver.FOR_STOPPING, this::onStoppingTimeout)
-                .onMessage(ReplicaCommand.class, late -> Behaviors.same())
-                .onSignal(PostStop.class, signal -> onPostStop())
-                .onSignal(Terminated.class, signal -> Behaviors.same())
-                .build();
-    }
-
     /** Messages that are handled alike until it stops. */
     private BehaviorBuilder<ReplicaCommand> phase(boolean startPending) {
         return BehaviorBuilder.<ReplicaCommand>create()
-                .onMessageEquals(Order.STOP, () -> stop("was stopped", startPending))
+                .onMessageEquals(Order.STOP, () -> end.begin("was stopped", startPending))
                 .onSignal(ChildFailed.class, ended -> fail(describe(ended.getRef(), ended.getCause()), startPending))
                 .onSignal(Terminated.class, ended -> fail(describe(ended.getRef(), null), startPending))
-                .onSignal(PostStop.class, signal -> onPostStop());
+                .onSignal(PostStop.class, signal -> end.onPostStop());
     }
 
     private Behavior<ReplicaCommand> onStartEnded(StartEnded ended) {
         Throwable failure = ended.outcome().failure();
         if (failure != null) {
-            hasFailedToStart = true;
+            end.leaveOutOfLog();
             String detail = "the handler could not start: " + Failures.rootCause(failure);
-            log.startFailed(detail, failedStarts.failed(replica.deployment(), version), failure);
+            log.startFailed(detail, failedStarts.failed(replica.deployment(), version.name()), failure);
             return endFailed(detail, false);
         }
         failedStarts.succeeded(replica.deployment());
         work.begin();
         log.started();
         if (handler.isReconfigurable()) {
-            host.tell(new ReplicaNews.Configured(replica, version, true));
+            host.tell(version.news());
         }
         host.tell(new ReplicaNews.Started(replica));
         if (handler.hasCheck()) {
             timers.startTimerWithFixedDelay(TimeIsOver.UNTIL_NEXT_CHECK, Fitness.CHECK_INTERVAL);
         }
         return running();
-    }
-
-    private Behavior<ReplicaCommand> reconfigure(Reconfigure order) {
-        if (!hasRefusedConfiguration && !order.version().equals(version)) {
-            Throwable failure = handler.reconfigure(order.handlerConfig()).failure();
-            if (failure == null) {
-                version = order.version();
-                log.reconfigured(version);
-            } else {
-                hasRefusedConfiguration = true;
-                log.reconfigureFailed(failure);
-            }
-        }
-        host.tell(new ReplicaNews.Configured(replica, version, !hasRefusedConfiguration));
-        return Behaviors.same();
     }
 
     private Behavior<ReplicaCommand> check() {
@@ -308,49 +276,7 @@ public final class ReplicaActor {
     private Behavior<ReplicaCommand> endFailed(String detail, boolean startPending) {
         host.tell(new ReplicaNews.Failed(replica, detail));
         work.crashed();
-        return stop("failed", startPending);
-    }
-
-    private Behavior<ReplicaCommand> stop(String why, boolean startPending) {
-        timers.cancelAll();
-        timers.startSingleTimer(TimeIsOver.FOR_STOPPING, gracefulShutdownTimeout);
-        work.abort(why);
-        if (!startPending) {
-            stopHandler();
-        }
-        return stopping();
-    }
-
-    private Behavior<ReplicaCommand> stopHandler() {
-        context.pipeToSelf(handler.stop(), (outcome, never) -> new StopEnded(outcome));
-        return Behaviors.same();
-    }
-
-    private Behavior<ReplicaCommand> onStopEnded(StopEnded ended) {
-        logFailedStop(ended.outcome());
-        if (!hasFailedToStart) {
-            log.stopped();
-        }
-        return Behaviors.stopped();
-    }
-
-    private Behavior<ReplicaCommand> onStoppingTimeout() {
-        log.stopOverran(gracefulShutdownTimeout);
-        return Behaviors.stopped();
-    }
-
-    /** Also called without an order, when the process ends or this actor fails. */
-    private Behavior<ReplicaCommand> onPostStop() {
-        work.abort("ended");
-        handler.stop().thenAccept(this::logFailedStop);
-        return Behaviors.same();
-    }
-
-    private void logFailedStop(Outcome outcome) {
-        Throwable failure = outcome.failure();
-        if (failure != null) {
-            log.stopFailed(failure);
-        }
+        return end.begin("failed", startPending);
     }
 
     private static String describe(ActorRef<Void> ended, @Nullable Throwable cause) {
