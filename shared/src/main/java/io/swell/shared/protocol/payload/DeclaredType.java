@@ -52,6 +52,15 @@ public final class DeclaredType {
         return mapper.writerFor(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, content));
     }
 
+    static Encoded asDeclared(byte[] bytes) {
+        return new Encoded(PayloadFormat.IDENTIFIER, AS_DECLARED, bytes);
+    }
+
+    static boolean isAsDeclared(Encoded encoded) {
+        return encoded.serializerId() == PayloadFormat.IDENTIFIER
+                && encoded.manifest().equals(AS_DECLARED);
+    }
+
     public TypedValue of(@Nullable Object value) {
         return new TypedValue(value, this);
     }
@@ -70,12 +79,7 @@ public final class DeclaredType {
     Encoded encode(@Nullable Object value) throws NotSerializableException {
         Encoded encoded = value != null && needsItsClass(value)
                 ? format.encode(value)
-                : format.attempt(
-                        writing,
-                        () -> new Encoded(
-                                PayloadFormat.IDENTIFIER,
-                                AS_DECLARED,
-                                writer.writeValueAsBytes(new AtomicReference<>(value))));
+                : format.attempt(writing, () -> asDeclared(writer.writeValueAsBytes(new AtomicReference<>(value))));
         if (value != null && !proven.contains(PayloadFormat.kindOf(value))) {
             if (encoded.manifest().equals(AS_DECLARED)) {
                 PayloadFormat.requireUnchanged(value, encoded, this::decode);
@@ -98,8 +102,7 @@ public final class DeclaredType {
 
     @Nullable
     Object decode(Encoded encoded) throws NotSerializableException {
-        if (encoded.serializerId() == PayloadFormat.IDENTIFIER
-                && encoded.manifest().equals(AS_DECLARED)) {
+        if (isAsDeclared(encoded)) {
             return format.<@Nullable Object>attempt(reading, () -> reader.readValue(encoded.bytes()));
         }
         Object value = format.decode(encoded);

@@ -1,10 +1,15 @@
 package io.swell.shared.protocol.payload;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.swell.shared.protocol.payload.Payload.Encoded;
+import java.io.IOException;
 import java.io.NotSerializableException;
 import java.util.Collection;
 import java.util.Objects;
@@ -14,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * A value that sender and receiver both know the {@link DeclaredType} of, such as an argument of a service's method. Within a
  * JVM it is the object itself. Its bytes are read only when the receiver has found the type.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.NONE, creatorVisibility = Visibility.NONE)
+@JsonSerialize(using = TypedValue.ToWire.class)
+@JsonDeserialize(using = TypedValue.FromWire.class)
 public final class TypedValue {
 
     /** A request or response with such values. {@link PayloadFormat} encodes them first, so that failures name them. */
@@ -34,14 +40,12 @@ public final class TypedValue {
         this.type = type;
     }
 
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     TypedValue(Encoded encoded) {
         this.value = null;
         this.type = null;
         this.encoded = encoded;
     }
 
-    @JsonValue
     Encoded toWire() {
         return Objects.requireNonNull(encoded, "a typed value must be in a TypedValue.Holder");
     }
@@ -84,5 +88,28 @@ public final class TypedValue {
         }
         // Two versions of an interface in one process behave as they do in two.
         return type.isSameAs(expected) ? value : expected.decode(type.encode(value));
+    }
+
+    /** A value of its declared type is only its bytes: the other fields of {@link Encoded} cost more than a small value. */
+    static final class ToWire extends JsonSerializer<TypedValue> {
+        @Override
+        public void serialize(TypedValue value, JsonGenerator out, SerializerProvider provider) throws IOException {
+            Encoded encoded = value.toWire();
+            if (DeclaredType.isAsDeclared(encoded)) {
+                out.writeBinary(encoded.bytes());
+            } else {
+                provider.defaultSerializeValue(encoded, out);
+            }
+        }
+    }
+
+    static final class FromWire extends JsonDeserializer<TypedValue> {
+        @Override
+        public TypedValue deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            return new TypedValue(
+                    in.isExpectedStartObjectToken()
+                            ? context.readValue(in, Encoded.class)
+                            : DeclaredType.asDeclared(in.getBinaryValue()));
+        }
     }
 }

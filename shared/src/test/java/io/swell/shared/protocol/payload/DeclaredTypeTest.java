@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.swell.shared.protocol.service.ServiceCall.Returned;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -113,7 +114,8 @@ class DeclaredTypeTest {
         DeclaredType declared = format.declared(type, field.getName());
 
         assertThat(format.problemsOf(type, field.getName())).isEmpty();
-        Object arrived = declared.decode(declared.encode(value));
+        Returned response = (Returned) format.decode(format.encode(new Returned(declared.of(value))));
+        Object arrived = response.result().as(declared);
         if (value instanceof Dog) {
             assertThat(arrived).isInstanceOf(Dog.class);
         } else {
