@@ -24,4 +24,21 @@ public interface QueueListener<J> {
 
     /** The last problem is over. */
     void recovered();
+
+    /** A listener that ignores everything, for a queue that is used without a replica. */
+    static <J> QueueListener<J> none() {
+        return new QueueListener<>() {
+            @Override
+            public void jobsAvailable() {}
+
+            @Override
+            public void leaseLost(J job) {}
+
+            @Override
+            public void problem(String why) {}
+
+            @Override
+            public void recovered() {}
+        };
+    }
 }

@@ -95,7 +95,8 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
     public CompletionStage<List<J>> poll(int free) {
         return threads.call(() -> {
             if (listener == null) {
-                startQueue(new Unheard<>());
+                // A wrapper did not pass listen on. Polls and renewals still find new jobs and lost leases.
+                startQueue(QueueListener.none());
             }
             return queue.take(free);
         });
@@ -275,20 +276,5 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
     @Override
     public CompletionStage<Void> stop() {
         return threads.stopAfter(queue::close);
-    }
-
-    /** For a wrapper that does not pass {@link #listen} on. Polls and renewals still find new jobs and lost leases. */
-    private static final class Unheard<J> implements QueueListener<J> {
-        @Override
-        public void jobsAvailable() {}
-
-        @Override
-        public void leaseLost(J job) {}
-
-        @Override
-        public void problem(String why) {}
-
-        @Override
-        public void recovered() {}
     }
 }

@@ -40,7 +40,7 @@ public final class KafkaQueue<K, V> implements JobQueue<ConsumerRecord<K, V>> {
     private final FetchedRecords<K, V> records;
     private final BacklogReader reader;
 
-    private QueueListener<ConsumerRecord<K, V>> listener = new NoListener<>();
+    private QueueListener<ConsumerRecord<K, V>> listener = QueueListener.none();
     private @Nullable GroupMember<K, V> member;
     private int failedMembers;
     private long memberBegunNanos;
@@ -201,20 +201,5 @@ public final class KafkaQueue<K, V> implements JobQueue<ConsumerRecord<K, V>> {
             deadLetters.close();
         }
         reader.close();
-    }
-
-    /** For a caller that takes records without {@link #start}. */
-    private static final class NoListener<J> implements QueueListener<J> {
-        @Override
-        public void jobsAvailable() {}
-
-        @Override
-        public void leaseLost(J job) {}
-
-        @Override
-        public void problem(String why) {}
-
-        @Override
-        public void recovered() {}
     }
 }

@@ -279,7 +279,7 @@ class RedisQueueTest {
         RedisQueue idle = queue(closing(new JedisPooled(
                 address,
                 settings().protocol(usesResp3 ? RedisProtocol.RESP3 : null).build())));
-        idle.start(new Ignoring());
+        idle.start(QueueListener.none());
         idle.doneAll(idle.take(3));
         CompletableFuture<List<StreamEntry>> taken = CompletableFuture.supplyAsync(() -> next(idle, 3));
         await().atMost(1, MINUTES).until(() -> statistic("blocked_clients") == 1);
@@ -297,7 +297,7 @@ class RedisQueueTest {
         client.setKeyArgumentPreProcessor(new PrefixedKeyArgumentPreProcessor("app:"));
         client.xadd("jobs", id(7), Map.of("job", "7"));
         RedisQueue once = closing(new RedisQueue(client, "jobs", "workers", LEASE, 1));
-        once.start(new Ignoring());
+        once.start(QueueListener.none());
 
         once.failed(once.take(3).get(0), failure);
 
@@ -324,20 +324,6 @@ class RedisQueueTest {
         add(1, 3, "");
 
         await().atMost(1, MINUTES).ignoreExceptions().until(() -> queue.take(3).size() == 3);
-    }
-
-    private static final class Ignoring implements QueueListener<StreamEntry> {
-        @Override
-        public void jobsAvailable() {}
-
-        @Override
-        public void leaseLost(StreamEntry job) {}
-
-        @Override
-        public void problem(String why) {}
-
-        @Override
-        public void recovered() {}
     }
 
     private static DefaultJedisClientConfig.Builder settings() {
