@@ -3,7 +3,6 @@ package io.swell.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.Swell;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
@@ -195,7 +194,10 @@ class LivePageIT {
         }
     }
 
-    /** How close the two are depends on the machine; the tests of the replay hold that with exact loads. */
+    /**
+     * Both have two to four replicas once the nodes have started, so their costs come within a factor of two on any machine. The
+     * tests of the replay hold closer limits with exact loads.
+     */
     private void replaysTheRealRun() {
         String play =
                 """
@@ -205,10 +207,14 @@ class LivePageIT {
                   while (button.disabled) await new Promise((next) => setTimeout(next, 10));
                   const cells = [...document.querySelectorAll(".result tbody tr:first-child td")];
                   const [ran, replayed] = cells.map((cell) => Number(cell.firstChild.data.replaceAll(",", "")));
-                  return { ran, replayed };
+                  return { ratio: replayed / ran };
                 })()""";
-        JsonNode replicaSeconds = browser.evaluate(play);
-        assertThat(replicaSeconds.path("ran").asDouble()).isPositive();
-        assertThat(replicaSeconds.path("replayed").asDouble()).isPositive();
+        DemoRun.until(
+                () -> {
+                    double ratio = browser.evaluate(play).path("ratio").asDouble();
+                    return ratio >= 0.5 && ratio <= 2;
+                },
+                LONG,
+                "no replay took between half and twice the replica-seconds that really ran,");
     }
 }
