@@ -8,7 +8,8 @@ import java.util.Set;
  * The replicas that a deployment needs room for: its target without the delays. It is higher than the target while {@code
  * upscale-delay} runs, and lower while only a delay or a stabilization window holds the target up.
  *
- * @param least replicas that it needs whatever its load is: its minimum, or all if the load did not decide
+ * @param least the part of {@code replicas} that does not depend on load. That is the minimum; it is all of them if something other
+ *     than load set the target, such as a manual order
  */
 public record ReplicaNeed(int replicas, int least) {
 

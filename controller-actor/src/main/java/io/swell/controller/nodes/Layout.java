@@ -256,7 +256,7 @@ final class Layout {
         fill(List.of(room), missing);
     }
 
-    /** Brings a pool to so many nodes, whatever they are for. */
+    /** Reopens closed nodes and orders new ones until the pool has this many, even if no replica needs them. */
     void keepAtLeast(Pool pool, int nodes, String purpose) {
         Growth growth = growth(pool);
         int lacking =

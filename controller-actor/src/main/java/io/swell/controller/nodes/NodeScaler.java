@@ -202,9 +202,9 @@ public final class NodeScaler {
     }
 
     /**
-     * Workers and scale targets whose backlog nobody would read if all nodes were gone that can go.
+     * Workers and scale targets whose backlog only removable nodes read. Without such a node, a new job would go unnoticed.
      *
-     * @param isScaled whether the nodes that name this pool can
+     * @param isScaled whether the nodes of the pool with this name may be removed
      */
     private List<DeploymentId> unread(FleetSnapshot snapshot, Predicate<String> isScaled, long nowMicros) {
         Set<String> removable = snapshot.hosts().stream()

@@ -131,7 +131,7 @@ final class Pool {
         return line.listing().map(NodeListing::problem).map(Roster::shortened).orElse("");
     }
 
-    /** Whether the node ends whatever is planned. */
+    /** Whether the node is ending or marked for removal, so that plans must not count on it. */
     boolean isGoing(HostState host) {
         Entry entry = roster.find(host.node().id());
         return entry != null && (entry.isUnwanted() || entry.isEnding());

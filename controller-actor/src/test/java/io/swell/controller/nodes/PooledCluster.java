@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The pure parts of a controller, with simulated hosts and platforms. Targets are set by hand, unless a test reports load. */
+/** The pure parts of a controller, with simulated hosts and platforms. A test sets targets directly or reports load. */
 final class PooledCluster {
 
     static final long STEP_MICROS = Times.SECOND / 2;
