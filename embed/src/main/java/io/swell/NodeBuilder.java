@@ -5,10 +5,10 @@ import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.node.Joining;
+import io.swell.node.NodeMain;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
-import io.swell.replica.factory.HandlerFactories;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
 import io.swell.service.running.ServiceFormat;
@@ -24,16 +24,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts Swell in an actor system, with handlers that the program creates:
+ * Starts a node, with handlers that the program creates:
  *
  * <pre>{@code
- * Swell swell = Swell.node(system)
+ * Swell swell = Swell.node()
  *         .handler("lookup", context -> new Lookup(pool))
  *         .start();
  * }</pre>
@@ -48,13 +50,22 @@ public final class NodeBuilder {
     /** A program may do other work between its first handler and {@link #start}. */
     private static final Duration START_WARNING_DELAY = Duration.ofSeconds(10);
 
-    private final ActorSystem<?> system;
-    private final Map<DeploymentId, RequestHandlerFactory> handlers = new LinkedHashMap<>();
+    /** The program's actor system; empty if {@link #start} creates one. */
+    private final Optional<ActorSystem<?>> given;
+
+    private final Config config;
+    private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> handlers = new LinkedHashMap<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
     private volatile boolean startCalled;
 
     NodeBuilder(ActorSystem<?> system) {
-        this.system = system;
+        this.given = Optional.of(system);
+        this.config = system.settings().config();
+    }
+
+    NodeBuilder(Config programs) {
+        this.given = Optional.empty();
+        this.config = NodeMain.withDefaults(programs);
     }
 
     /**
@@ -66,14 +77,7 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder handler(String deployment, RequestHandlerFactory factory) {
-        if (handlers.putIfAbsent(new DeploymentId(deployment), factory) != null) {
-            throw new IllegalArgumentException("a handler for " + deployment + " has already been given");
-        }
-        Swell.awaitStart(system, true);
-        if (handlers.size() == 1) {
-            system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
-        }
-        return this;
+        return add(deployment, system -> factory);
     }
 
     /**
@@ -95,7 +99,22 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder worker(String deployment, QueueWorker.Factory factory) {
-        return handler(deployment, QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
+        return add(deployment, system -> QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
+    }
+
+    private NodeBuilder add(String deployment, Function<ActorSystem<?>, RequestHandlerFactory> factory) {
+        if (handlers.putIfAbsent(new DeploymentId(deployment), factory) != null) {
+            throw new IllegalArgumentException("a handler for " + deployment + " has already been given");
+        }
+        if (handlers.size() == 1) {
+            given.ifPresent(this::awaitStart);
+        }
+        return this;
+    }
+
+    private void awaitStart(ActorSystem<?> system) {
+        Swell.awaitStart(system, true);
+        system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
     }
 
     /** A process that only runs replicas never calls {@link Swell#get}, which would report it. */
@@ -116,9 +135,12 @@ public final class NodeBuilder {
     }
 
     /**
-     * Starts Swell. A node on a loopback address that has no seed nodes forms a cluster of its own if its configuration includes
-     * {@code swell-node.conf}; others join by {@code akka.cluster.seed-nodes}, by discovery, or when the program joins them to a
-     * cluster. If this fails, the process ends with exit code 1, unless {@code akka.coordinated-shutdown.exit-jvm} is off.
+     * Starts Swell. A node on a loopback address that has no seed nodes forms a cluster of its own, if Swell makes its actor system
+     * or the configuration includes {@code swell-node.conf}; others join by {@code akka.cluster.seed-nodes}, by discovery, or when
+     * the program joins them to a cluster.
+     *
+     * <p>If this fails, an actor system that Swell has made ends. With the program's own, the process ends with exit code 1, unless
+     * {@code akka.coordinated-shutdown.exit-jvm} is off.
      *
      * @throws InvalidConfiguration if what is under {@code swell} is wrong, a handler has no deployment there, or the seed nodes
      *     have the name of another actor system
@@ -128,35 +150,63 @@ public final class NodeBuilder {
      */
     public Swell start() {
         startCalled = true;
+        return given.map(this::startInProgramsSystem).orElseGet(this::startInOwnSystem);
+    }
+
+    private Swell startInOwnSystem() {
+        requireDeployments();
+        ActorSystem<Void> system = NodeMain.createSystem(Joining.systemName(config), config);
+        try {
+            Swell swell = startIn(system);
+            swell.ownSystem();
+            return swell;
+        } catch (RuntimeException e) {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
+            throw e;
+        }
+    }
+
+    private Swell startInProgramsSystem(ActorSystem<?> system) {
         Swell.requireNotStarted(system);
         Swell.awaitStart(system, false);
         try {
-            Config config = system.settings().config();
             Joining.requireSeedsNamed(system.name(), config);
-            requireDeployments(SwellSettings.fromConfig(config));
-            requireSendableServices();
-            Swell swell = Swell.start(system, this::registerAll);
-            Joining.loopbackNode(system);
-            return swell;
+            requireDeployments();
+            return startIn(system);
         } catch (RuntimeException e) {
-            endProcess();
+            endProcess(system);
             throw e;
         }
+    }
+
+    private Swell startIn(ActorSystem<?> system) {
+        Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
+        handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
+        for (RequestHandlerFactory factory : factories.values()) {
+            if (factory instanceof ServiceHandlers<?> service) {
+                ServiceFormat.requireSendable(service.description(), system);
+            }
+        }
+        Swell swell = Swell.start(system, registered -> {
+            factories.forEach(registered::register);
+            registerMetrics(system);
+        });
+        Joining.loopbackNode(system);
+        return swell;
     }
 
     /**
      * Ends the actor system if the process ends with it, as with {@code swell-node.conf}. Otherwise the node would stay in the
      * cluster with Swell's roles, but without Swell, and no supervisor would restart it.
      */
-    private void endProcess() {
-        if (system.settings().config().getBoolean("akka.coordinated-shutdown.exit-jvm")) {
+    private void endProcess(ActorSystem<?> system) {
+        if (config.getBoolean("akka.coordinated-shutdown.exit-jvm")) {
             CoordinatedShutdown.get(system).runAll(new StartFailed());
         }
     }
 
-    /** Registers what the first replica needs. */
-    private void registerAll(HandlerFactories factories) {
-        handlers.forEach(factories::register);
+    private void registerMetrics(ActorSystem<?> system) {
         if (!registries.isEmpty()) {
             NodeMetrics metrics = NodeMetrics.get(system);
             registries.forEach(metrics::add);
@@ -164,17 +214,10 @@ public final class NodeBuilder {
         }
     }
 
-    private void requireSendableServices() {
-        for (RequestHandlerFactory factory : handlers.values()) {
-            if (factory instanceof ServiceHandlers<?> service) {
-                ServiceFormat.requireSendable(service.description(), system);
-            }
-        }
-    }
-
-    private void requireDeployments(SwellSettings settings) {
-        Set<String> declared =
-                settings.deployments().stream().map(it -> it.id().name()).collect(Collectors.toSet());
+    private void requireDeployments() {
+        Set<String> declared = SwellSettings.fromConfig(config).deployments().stream()
+                .map(it -> it.id().name())
+                .collect(Collectors.toSet());
         List<ConfigProblem> missing = handlers.keySet().stream()
                 .filter(id -> !declared.contains(id.name()))
                 .map(id -> new ConfigProblem(

@@ -6,6 +6,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.Libraries;
@@ -37,6 +39,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,12 +48,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Swell in an actor system: one per system, found with {@link #get}. The system must be an Akka Cluster node; what it
- * does depends on its roles: {@code handle} (its handles report), {@code replica} (it may run replicas), {@code
+ * A node of Swell, started with {@link #node()}. It runs in an actor system that is an Akka Cluster node: one per system, found
+ * with {@link #get}. What it does depends on its roles: {@code handle} (its handles report), {@code replica} (it may run replicas), {@code
  * controller} (it may host the controller).
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
-public final class Swell implements Extension {
+public final class Swell implements Extension, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Swell.class);
 
@@ -78,6 +81,7 @@ public final class Swell implements Extension {
     private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
+    private volatile boolean ownsSystem;
 
     private Swell(ActorSystem<?> system, SwellSettings settings) {
         this.system = system;
@@ -89,6 +93,19 @@ public final class Swell implements Extension {
         this.orders = new ScalingOrders(system, parts.controller());
         this.services = new KnownServices(parts.handlers());
         LateTermination.warn(system.settings().config());
+    }
+
+    /**
+     * Starts a node with an actor system of its own, configured by {@code application.conf} over the defaults of {@code swell
+     * node}. The system has the name that the seed nodes have, or {@code swell}.
+     */
+    public static NodeBuilder node() {
+        return node(ConfigFactory.defaultApplication());
+    }
+
+    /** The same with this configuration in place of {@code application.conf}. System properties override it. */
+    public static NodeBuilder node(Config config) {
+        return new NodeBuilder(config);
     }
 
     /** Starts Swell in this system with handlers created by the program. The first call of {@link #get} starts it without them. */
@@ -297,5 +314,30 @@ public final class Swell implements Extension {
      */
     public CompletionStage<Done> leave(Duration limit) {
         return parts.leave(limit);
+    }
+
+    /** The actor system in which this node runs. */
+    public ActorSystem<?> system() {
+        return system;
+    }
+
+    void ownSystem() {
+        ownsSystem = true;
+    }
+
+    /**
+     * Ends this node, and waits until its calls have ended and its replicas have drained; so a replica must not call it. The actor
+     * system ends too if {@link #node()} has made it. The JVM goes on.
+     */
+    @Override
+    public void close() {
+        CompletableFuture<Done> terminated = system.getWhenTerminated().toCompletableFuture();
+        if (ownsSystem) {
+            system.terminate();
+            terminated.join();
+        } else if (!terminated.isDone()) {
+            CompletableFuture.anyOf(parts.leave().toCompletableFuture(), terminated)
+                    .join();
+        }
     }
 }

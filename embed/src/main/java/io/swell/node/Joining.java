@@ -64,6 +64,14 @@ public final class Joining {
         }
     }
 
+    /** The name that an actor system needs to join its seed nodes; without any, that of {@code swell node}. */
+    public static String systemName(Config config) {
+        return config.getStringList("akka.cluster.seed-nodes").stream()
+                .findFirst()
+                .map(seed -> AddressFromURIString.parse(seed).system())
+                .orElse(NodeMain.SYSTEM_NAME);
+    }
+
     /** Whether the configuration lets the node form a cluster by itself, and gives it no seed nodes and no discovery. */
     static boolean isToJoinItself(ActorSystem<?> system) {
         return ClusterSettings.fromConfig(system.settings().config()).joinsItself()

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Starts one node: an actor system that joins or forms a cluster, and Swell in it. SIGTERM drains it. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class NodeMain {
 
     /** Part of every address: nodes of one cluster share it. */
@@ -60,23 +61,32 @@ public final class NodeMain {
      * @throws BadInput if load is to be recorded in a file that cannot be, or the port for other nodes is taken; nothing has started
      */
     public static ActorSystem<Void> start(Config config) {
-        SwellSettings settings = SwellSettings.fromConfig(config);
-        settings.recorder().file().ifPresent(NodeMain::requireRecordable);
-        ManagementEndpoint.check(settings.management());
-        if (config.getStringList("akka.cluster.roles").contains(ControllerSingleton.ROLE)) {
-            settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
-        }
-        Joining.requireSeedsNamed(SYSTEM_NAME, config);
-        ClusterPort.problem(config).ifPresent(problem -> {
-            throw new BadInput(List.of(problem));
-        });
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, config);
+        ActorSystem<Void> system = createSystem(SYSTEM_NAME, config);
         Swell.get(system);
         if (Joining.isToJoinItself(system)) {
             Cluster cluster = Cluster.get(system);
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
         }
         return system;
+    }
+
+    /**
+     * Creates the actor system of a node, after the checks that need none.
+     *
+     * @hidden programs use {@link Swell#node()}
+     */
+    public static ActorSystem<Void> createSystem(String name, Config config) {
+        SwellSettings settings = SwellSettings.fromConfig(config);
+        settings.recorder().file().ifPresent(NodeMain::requireRecordable);
+        ManagementEndpoint.check(settings.management());
+        if (config.getStringList("akka.cluster.roles").contains(ControllerSingleton.ROLE)) {
+            settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
+        }
+        Joining.requireSeedsNamed(name, config);
+        ClusterPort.problem(config).ifPresent(problem -> {
+            throw new BadInput(List.of(problem));
+        });
+        return ActorSystem.create(Behaviors.empty(), name, config);
     }
 
     private static void requireRecordable(Path file) {

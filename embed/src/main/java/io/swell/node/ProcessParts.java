@@ -94,6 +94,8 @@ public final class ProcessParts implements HandleRegistry {
     private final ServiceTally servedForHistory = new ServiceTally();
     private final ServiceTally servedForRecorder = new ServiceTally();
     private final AtomicLong lastHandle = new AtomicLong();
+    private final Duration leavingLimit;
+    private @Nullable CompletionStage<Done> left;
 
     /**
      * Starts the actors for this process's roles. When the system shuts down, the process leaves first.
@@ -119,8 +121,7 @@ public final class ProcessParts implements HandleRegistry {
         if (parts.host.isPresent()) {
             time.log(config);
         }
-        shutdown.addTask(
-                phase, "swell-leave", () -> parts.leave(wasRemoved(shutdown) ? IF_REMOVED : time.forReplicas()));
+        shutdown.addTask(phase, "swell-leave", () -> wasRemoved(shutdown) ? parts.leave(IF_REMOVED) : parts.leave());
         return parts;
     }
 
@@ -157,6 +158,7 @@ public final class ProcessParts implements HandleRegistry {
         this.system = system;
         this.settings = settings;
         this.handlers = handlers;
+        this.leavingLimit = time.forReplicas();
         this.metrics = NodeMetrics.get(system);
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
@@ -270,6 +272,14 @@ public final class ProcessParts implements HandleRegistry {
     public void happened(DeploymentId deployment, CallEvent event) {
         metrics.happened(deployment, event);
         requests.happened(deployment, event);
+    }
+
+    /** Leaves within the configured time. The program and the system's shutdown may both ask for it. */
+    public synchronized CompletionStage<Done> leave() {
+        if (left == null) {
+            left = leave(leavingLimit);
+        }
+        return left;
     }
 
     /**
