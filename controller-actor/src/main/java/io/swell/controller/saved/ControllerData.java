@@ -54,6 +54,7 @@ public final class ControllerData implements Extension {
                         it -> settings.withDurableKeys(Set.of("*")).withDurableStoreProps(StateStore.props(it, self)))
                 .orElse(settings);
         this.replicator = system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", Props.empty());
+        new StateHandover(system, replicator).runOnLeaving();
     }
 
     /** The replica in this process, which must have the role {@code controller}. */

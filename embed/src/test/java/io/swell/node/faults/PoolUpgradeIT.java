@@ -9,9 +9,11 @@ import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.testsupport.ForkedJvmCommand;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A pool in the middle of an upgrade: its provider lists a node of the released version and a present one. */
 class PoolUpgradeIT {
@@ -48,7 +50,7 @@ class PoolUpgradeIT {
     }
 
     @Test
-    void onlyThePresentNodeIsRemovedAndNoCallFails() {
+    void onlyThePresentNodeIsRemovedAndNoCallFails(@TempDir Path folder) {
         try (FaultCluster cluster = new FaultCluster("pool-upgrade", SLOW_MACHINE)) {
             cluster.runFrom(ReleasedVersion.classPath());
             NodeProcess first = cluster.start("first", "controller");
@@ -70,8 +72,12 @@ class PoolUpgradeIT {
                       resources.cpu = 8, max-nodes = 4, spare = 0, keep-empty = 1s, start-timeout = 1s
                     }"""
                             .formatted(Printing.class.getName()));
+            cluster.addSettings("swell.cluster.state-folder = \"" + folder + "\"");
             NodeProcess controller = cluster.start("controller", "controller, handle");
             cluster.awaitReporting(old, controller);
+            // A node of the released version leaves without handing over what it has saved.
+            controller.awaitKept(folder, "term controller ");
+            controller.awaitKept(folder, ":scale:12:");
             first.jvm().terminate();
             old.awaitStatus(
                     old.now(),
