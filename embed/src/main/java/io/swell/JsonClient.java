@@ -1,14 +1,20 @@
 package io.swell;
 
+import akka.actor.typed.ActorSystem;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
+import io.swell.node.services.JsonRoutes;
+import io.swell.node.services.JsonStream;
 import io.swell.service.ServiceDescription;
-import io.swell.service.ServiceMethod;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.PayloadJson;
 import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.protocol.service.StreamCall;
+import io.swell.shared.transport.StreamReader;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +29,46 @@ public final class JsonClient implements AutoCloseable {
     /** The result; {@code null} as text if there is none. */
     public record Returned(String json) implements Reply {}
 
+    /** The method or handler has answered with a stream. It keeps its slot until it ends, so read it or {@link #discard} it. */
+    public static final class Streaming implements Reply {
+
+        private final JsonStream stream;
+
+        private Streaming(JsonStream stream) {
+            this.stream = stream;
+        }
+
+        /**
+         * The elements, each as one line of JSON, for one subscriber that comes within 30 seconds. Errors are {@link
+         * ThrewInStream} or {@link io.swell.handle.RequestFailure}.
+         */
+        public Flow.Publisher<String> elements() {
+            return stream;
+        }
+
+        /** Cancels the stream, unless it has a subscriber. */
+        public void discard() {
+            stream.discard();
+        }
+    }
+
+    /** Ends a stream whose publisher has failed with an exception that its method declares. */
+    public static final class ThrewInStream extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient Threw threw;
+
+        private ThrewInStream(JsonCall.Reply reply) {
+            super(reply.thrown() + ": " + reply.refusal(), null, false, false);
+            this.threw = new Threw(reply.thrown(), reply.refusal(), reply.json());
+        }
+
+        public Threw threw() {
+            return threw;
+        }
+    }
+
     /**
      * The method threw an exception of the application that it declares.
      *
@@ -31,22 +77,28 @@ public final class JsonClient implements AutoCloseable {
      */
     public record Threw(String type, String message, String fields) implements Reply {}
 
-    /** The JSON does not fit the declared types; user code has not run. */
+    /** The JSON does not fit the declared types; the method has not run. The reason is one line that names the place. */
     public record Refused(String why) implements Reply {}
 
     /** The deployment has no such method, or needs the name of one; user code has not run. */
     public record UnknownMethod(String why) implements Reply {}
 
-    private final DeploymentHandle<Object, JsonCall.Reply> handle;
-    private final Supplier<Optional<ServiceDescription<?>>> description;
+    private final DeploymentHandle<Object, Object> handle;
+    private final ActorSystem<?> system;
+    private final JsonRoutes routes;
 
-    JsonClient(DeploymentHandle<Object, JsonCall.Reply> handle, Supplier<Optional<ServiceDescription<?>>> description) {
+    JsonClient(
+            DeploymentHandle<Object, Object> handle,
+            ActorSystem<?> system,
+            Supplier<Optional<ServiceDescription<?>>> description) {
         this.handle = handle;
-        this.description = description;
+        this.system = system;
+        this.routes = new JsonRoutes(description, PayloadJson.get(system));
     }
 
     /**
-     * Calls a method. It is retried as {@code Idempotent} if this process {@linkplain Swell#describe knows the interface}.
+     * Calls a method. {@code Key} and {@code Idempotent} apply; a key in the options comes first. If this process does not
+     * {@linkplain Swell#describe know the interface}, they apply from the method's first answer on.
      *
      * @param method empty for a handler, or for the only method of a service
      * @param json the only argument, or an object with the arguments by name, or an array of them; blank for none
@@ -55,21 +107,34 @@ public final class JsonClient implements AutoCloseable {
         if (!method.isEmpty() && !JsonMethodCall.isName(method)) {
             return CompletableFuture.completedFuture(new UnknownMethod("a method " + JsonMethodCall.RULE));
         }
-        boolean isIdempotent = description
-                .get()
-                .flatMap(service -> service.method(method))
-                .filter(ServiceMethod::isIdempotent)
-                .isPresent();
-        CompletableFuture<JsonCall.Reply> call = handle.call(
-                        isIdempotent ? options.asIdempotent() : options,
-                        JsonMethodCall.of(method, new JsonCall(json.isBlank() ? "null" : json)))
+        String request = json.isBlank() ? "null" : json;
+        CompletableFuture<Object> call = handle.call(
+                        routes.options(options, method, request),
+                        JsonMethodCall.of(method, new JsonCall(request, true, true)))
                 .toCompletableFuture();
-        CompletableFuture<Reply> reply = call.thenApply(JsonClient::reply);
-        var unused = reply.whenComplete((answer, failure) -> call.cancel(false));
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        var unused = call.whenComplete((response, failure) -> {
+            if (failure != null) {
+                reply.completeExceptionally(failure);
+            } else if (!reply.complete(reply(response, options, method))) {
+                StreamReader.discard(response, system);
+            }
+        });
+        var unusedToo = reply.whenComplete((answer, failure) -> call.cancel(false));
         return reply;
     }
 
-    private static Reply reply(JsonCall.Reply reply) {
+    private Reply reply(Object response, CallOptions options, String method) {
+        if (response instanceof StreamCall.Opened opened) {
+            routes.learn(method, opened.routing());
+            return new Streaming(new JsonStream(handle, system, opened, options, ThrewInStream::new));
+        }
+        if (!(response instanceof JsonCall.Reply reply)) {
+            return new Refused("the deployment does not answer in JSON");
+        }
+        if (!reply.json().isEmpty()) {
+            routes.learn(method, reply.routing());
+        }
         if (!reply.thrown().isEmpty()) {
             return new Threw(reply.thrown(), reply.refusal(), reply.json());
         } else if (reply.isUnknownMethod()) {

@@ -30,7 +30,6 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
@@ -226,7 +225,7 @@ public final class Swell implements Extension, AutoCloseable {
         DeploymentId id = new DeploymentId(deployment);
         String handlerClass = handlerClassOf(id);
         return new JsonClient(
-                handle(deployment, Object.class, JsonCall.Reply.class), () -> services.of(id, handlerClass));
+                handle(deployment, Object.class, Object.class), system, () -> services.of(id, handlerClass));
     }
 
     /**

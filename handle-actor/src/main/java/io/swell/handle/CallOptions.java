@@ -105,6 +105,11 @@ public final class CallOptions {
                 key);
     }
 
+    /** Whether {@link #withKey} was called. */
+    public boolean hasKey() {
+        return key != null;
+    }
+
     /** Calls with the same key prefer the same replica, from all processes. It is no guarantee: a full replica is passed over. */
     public CallOptions withKey(String other) {
         return new CallOptions(

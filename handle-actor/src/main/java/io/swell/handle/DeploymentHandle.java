@@ -184,6 +184,23 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         };
     }
 
+    /**
+     * Reads the stream that a call with these options has opened.
+     *
+     * @hidden
+     */
+    public <T> void read(
+            StreamCall.Opened stream,
+            CallOptions options,
+            StreamFormat.Content<T> content,
+            Flow.Subscriber<? super T> subscriber) {
+        StreamReader.start(
+                system,
+                CompletableFuture.completedFuture(stream),
+                new StreamFormat<>(deployment, Objects.requireNonNullElse(options.requestId, ""), content),
+                subscriber);
+    }
+
     private Duration timeoutOf(CallOptions options) {
         return Objects.requireNonNullElse(options.timeout, defaultTimeout);
     }

@@ -149,7 +149,7 @@ class OperatorCommandsTest {
     @Test
     void saysWhatACallNeeds() {
         assertThat(swell("call", "echo", "{}", "--url", url)).isEqualTo(ExitCode.FAILURE);
-        assertThat(err()).isEqualTo("swell: request must be such as \"text\", was: {}\n");
+        assertThat(err()).isEqualTo("swell: request must be text in double quotes, was: {}\n");
 
         assertThat(swell("call", "echo", "--url", url)).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(err()).contains("--example prints one");

@@ -1,11 +1,14 @@
 package io.swell.replica.factory;
 
+import akka.stream.javadsl.Source;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.payload.GenericTypes;
+import io.swell.shared.transport.OutgoingStream;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 
 /** The types of a handler's requests and responses, by which calls in JSON are converted. */
 public record HandlerTypes(Type request, Type response) {
@@ -18,6 +21,18 @@ public record HandlerTypes(Type request, Type response) {
         boolean isDeclared = request != Object.class
                 || (handler instanceof Class<?> type && type.getTypeParameters().length == 0 && !isRaw(type));
         return isDeclared ? Optional.of(new HandlerTypes(request, response)) : Optional.empty();
+    }
+
+    /** Whether the handler declares that it answers with a stream. */
+    public boolean isStream() {
+        return OutgoingStream.isStream(GenericTypes.rawClass(response));
+    }
+
+    /** The type of the response, or of its elements if it is a stream. */
+    public Type result() {
+        Class<?> stream =
+                Source.class.isAssignableFrom(GenericTypes.rawClass(response)) ? Source.class : Flow.Publisher.class;
+        return isStream() ? GenericTypes.of(response).resolve(stream.getTypeParameters()[0]) : response;
     }
 
     private static boolean isRaw(Class<?> handler) {

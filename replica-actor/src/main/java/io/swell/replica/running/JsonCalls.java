@@ -7,10 +7,10 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerTypes;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.PayloadJson;
 import io.swell.shared.timer.SameThread;
+import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +25,9 @@ final class JsonCalls {
     private final ActorSystem<?> system;
     private final Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf;
 
+    /** Found once, since it takes reflection. */
+    private volatile @Nullable HandlerTypes known;
+
     JsonCalls(ActorSystem<?> system, Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf) {
         this.system = system;
         this.typesOf = typesOf;
@@ -38,7 +41,7 @@ final class JsonCalls {
     @Nullable
     CompletionStage<?> answer(JsonCall call, RequestHandler<Object, Object> handler, RequestContext context)
             throws Exception {
-        HandlerTypes types = typesOf.apply(handler).orElse(null);
+        HandlerTypes types = typesOf(handler);
         if (types == null) {
             // No guess: a request of the wrong class would end a handler's actor, and the replica with it.
             return refuse(
@@ -49,25 +52,44 @@ final class JsonCalls {
         if (call.equals(JsonCall.EXAMPLES)) {
             ObjectNode examples = JsonNodeFactory.instance.objectNode();
             examples.set("request", json.example(types.request()));
-            examples.set("response", json.example(types.response()));
+            examples.set("response", json.example(types.result()));
             return CompletableFuture.completedFuture(new JsonCall.Reply(examples.toString(), ""));
+        }
+        if (types.isStream() && !call.readsStreams()) {
+            return refuse("the handler answers with a stream, " + JsonCall.NO_STREAMS);
         }
         Object request;
         try {
-            request = json.read(call.request(), types.request());
+            request = (call.isStrict() ? json.strict() : json).read(call.request(), types.request());
         } catch (BadInput e) {
-            return refuse(Failures.message(e));
+            return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
         }
         CompletionStage<Object> answer = handler.handle(request, context);
         return answer == null
                 ? null
                 : answer.thenApplyAsync(
-                        response -> response == null ? null : reply(json, response, types), SameThread.INSTANCE);
+                        response -> response == null ? null : reply(call, response, types), SameThread.INSTANCE);
     }
 
-    private static JsonCall.Reply reply(PayloadJson json, Object response, HandlerTypes types) {
+    private @Nullable HandlerTypes typesOf(RequestHandler<?, ?> handler) {
+        HandlerTypes types = known;
+        if (types == null) {
+            types = typesOf.apply(handler).orElse(null);
+            known = types;
+        }
+        return types;
+    }
+
+    private Object reply(JsonCall call, Object response, HandlerTypes types) {
+        if (call.readsStreams() && OutgoingStream.isStream(response.getClass())) {
+            return new OutgoingStream(
+                    OutgoingStream.publisherOf(response, system),
+                    OutgoingStream.inJson(types.result(), system),
+                    thrown -> Optional.empty(),
+                    null);
+        }
         try {
-            return new JsonCall.Reply(json.write(response, types.response()), "");
+            return new JsonCall.Reply(PayloadJson.get(system).write(response, types.response()), "");
         } catch (NotSerializableException e) {
             throw new CompletionException(e);
         }

@@ -210,7 +210,7 @@ final class ServedCalls implements Work {
                 code -> site.executor().execute(() -> request.runWithin(code)),
                 failure -> self.tell(new StreamFailed(request.execute(), failure)),
                 request::abandon));
-        Opened opened = new Opened(sender, replica.suffix());
+        Opened opened = new Opened(sender, replica.suffix(), stream.routing());
         if (request.isAbandoned() || !requests.contains(request.execute())) {
             StreamReader.discard(opened, site.system());
         }

@@ -6,6 +6,7 @@ import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
@@ -49,6 +50,16 @@ public final class MethodFormat {
                 .filter(key -> !hasOwnText(GenericTypes.rawClass(key.type())))
                 .forEach(key -> problems.add(nameOf(method, key) + " is a @Key, so its class needs a toString()"));
         return problems;
+    }
+
+    /** How calls of the method in JSON are routed. */
+    public static JsonRouting routingOf(ServiceMethod method) {
+        List<String> names =
+                method.parameters().stream().map(ServiceMethod.Parameter::name).toList();
+        return new JsonRouting(
+                method.isIdempotent(),
+                method.key().isPresent() ? names : List.of(),
+                method.key().orElse(-1));
     }
 
     private static boolean hasOwnText(Class<?> type) {

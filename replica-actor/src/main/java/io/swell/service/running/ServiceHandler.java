@@ -18,9 +18,11 @@ import io.swell.shared.timer.SameThread;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The handler of a service's replica: calls the method that a request names. */
@@ -55,6 +57,7 @@ final class ServiceHandler implements MethodHandler {
     private final AutoCloseable closing;
     private final ReplicaContext replica;
     private final MethodThreads threads;
+    private final Map<MethodFormat, MethodJson> inJson = new ConcurrentHashMap<>();
 
     ServiceHandler(ServiceFormat format, Object service, AutoCloseable closing, ReplicaContext replica) {
         this.format = format;
@@ -105,17 +108,17 @@ final class ServiceHandler implements MethodHandler {
 
     /** Wrong JSON is answered and does not fail: a caller's typing error must not count against a replica. */
     private CompletionStage<Object> fromJson(MethodFormat method, JsonCall call, RequestContext context) {
-        if (method.method().kind() == ServiceMethod.Kind.STREAM) {
-            return CompletableFuture.completedFuture(new JsonCall.Reply(
-                    "", method.method() + " returns a stream, which has no JSON; call it through Swell.client"));
+        MethodJson json = inJson.computeIfAbsent(method, it -> new MethodJson(it, replica.system()));
+        if (call.equals(JsonCall.EXAMPLES)) {
+            return CompletableFuture.completedFuture(json.examples());
+        } else if (method.method().kind() == ServiceMethod.Kind.STREAM && !call.readsStreams()) {
+            return CompletableFuture.completedFuture(
+                    new JsonCall.Reply("", method.method() + " returns a stream, " + JsonCall.NO_STREAMS));
         }
-        MethodJson json = new MethodJson(method.method(), replica.system());
         try {
-            return call.equals(JsonCall.EXAMPLES)
-                    ? CompletableFuture.completedFuture(json.examples())
-                    : run(method, json.arguments(call.request()), json, context);
+            return run(method, json.arguments(call), json, context);
         } catch (BadInput e) {
-            return CompletableFuture.completedFuture(new JsonCall.Reply("", Failures.message(e)));
+            return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
         }
     }
 

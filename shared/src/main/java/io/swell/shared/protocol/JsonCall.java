@@ -5,16 +5,34 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.service.JsonRouting;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The payload of a call from the HTTP endpoint. The replica converts it, since no other process needs to have the classes of
+ * The payload of a call in JSON. The replica converts it, since no other process needs to have the classes of
  * the handler. Messages contain the names of these records, so they must keep their package.
  *
  * @param request as JSON; empty to get examples, without running the handler
+ * @param isStrict whether records must have all their fields; the operators' route fills in null and 0
+ * @param readsStreams whether the answer may open a stream, whose elements are JSON
  */
-public record JsonCall(String request) {
+public record JsonCall(
+        String request,
+        @JsonInclude(Include.NON_DEFAULT) boolean isStrict,
+        @JsonInclude(Include.NON_DEFAULT) boolean readsStreams) {
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public JsonCall {}
+
+    public JsonCall(String request) {
+        this(request, false, false);
+    }
 
     public static final JsonCall EXAMPLES = new JsonCall("");
+
+    /** Ends the refusal for a caller that reads no streams. */
+    public static final String NO_STREAMS = "which this route does not send; use a client, or HTTP for services";
 
     /** Largest request, as nginx allows by default. */
     public static final int MOST_BYTES = 1 << 20;
@@ -25,26 +43,37 @@ public record JsonCall(String request) {
      * @param json the handler's response, or an object with an example of {@code request} and {@code response}
      * @param refusal why the handler could not be given the request; empty if it was
      * @param thrown simple name of a declared exception; {@code refusal} is then its message, and {@code json} its fields
+     * @param routing null for {@link JsonRouting#PLAIN}
      */
     public record Reply(
             String json,
             String refusal,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String thrown,
-            @JsonInclude(Include.NON_DEFAULT) boolean isUnknownMethod) {
+            @JsonInclude(Include.NON_DEFAULT) boolean isUnknownMethod,
+            @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Reply {}
 
         public Reply(String json, String refusal) {
-            this(json, refusal, "", false);
+            this(json, refusal, "", false, null);
+        }
+
+        /** All problems in one line. */
+        public static Reply refused(BadInput input) {
+            return new Reply("", String.join("; ", input.problems()));
+        }
+
+        public Reply with(@Nullable JsonRouting other) {
+            return new Reply(json, refusal, thrown, isUnknownMethod, other);
         }
 
         public static Reply unknownMethod(String why) {
-            return new Reply("", why, "", true);
+            return new Reply("", why, "", true, null);
         }
 
         public static Reply threw(String type, String message, String fields) {
-            return new Reply(fields, message, type, false);
+            return new Reply(fields, message, type, false, null);
         }
     }
 }

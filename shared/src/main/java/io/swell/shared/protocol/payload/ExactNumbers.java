@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.swell.shared.input.ShortText;
 import java.io.IOException;
 import java.lang.reflect.Array;
+import java.math.BigDecimal;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,18 +23,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the numbers that Jackson would change: it reads 128 to 255 as negative bytes, and what is too large or too small for a
- * float or double as infinity or zero.
+ * float or double as infinity or zero. It also refuses a {@code BigDecimal} such as 1e999999999, with which one addition takes minutes.
  */
 @SuppressWarnings("serial") // never serialized
 final class ExactNumbers extends BeanDeserializerModifier {
 
-    private static final Set<Class<?>> CHECKED =
-            Set.of(byte.class, Byte.class, float.class, Float.class, double.class, Double.class, OptionalDouble.class);
+    private static final Set<Class<?>> CHECKED = Set.of(
+            byte.class,
+            Byte.class,
+            float.class,
+            Float.class,
+            double.class,
+            Double.class,
+            OptionalDouble.class,
+            BigDecimal.class);
 
     /** A number that is not zero; the words for infinity are none. */
     private static final Pattern NOT_ZERO = Pattern.compile("\\s*[-+]?[0.]*[1-9]");
 
     private static final int LONGEST_SHOWN = 40;
+
+    /** As Jackson's limit for writing a decimal without an exponent. */
+    private static final int LARGEST_SCALE = 9_999;
+
+    /** Its message is for the caller. */
+    static final class DoesNotFit extends JsonMappingException {
+        DoesNotFit(DeserializationContext context, String text, String type) {
+            super(context.getParser(), ShortText.of(text, LONGEST_SHOWN) + " does not fit a " + type);
+        }
+    }
 
     private ExactNumbers() {}
 
@@ -66,7 +84,11 @@ final class ExactNumbers extends BeanDeserializerModifier {
     private static @Nullable Object unchanged(String text, @Nullable Object read, DeserializationContext context)
             throws JsonMappingException {
         Object value = read instanceof OptionalDouble some && some.isPresent() ? (Object) some.getAsDouble() : read;
-        if (value instanceof Number number) {
+        if (value instanceof BigDecimal decimal) {
+            if (Math.abs((long) decimal.scale()) > LARGEST_SCALE) {
+                throw new DoesNotFit(context, text, "decimal (exponents up to " + LARGEST_SCALE + ")");
+            }
+        } else if (value instanceof Number number) {
             double result = number.doubleValue();
             boolean isChanged = value instanceof Byte
                     ? result < 0 && !text.strip().startsWith("-")
@@ -75,7 +97,7 @@ final class ExactNumbers extends BeanDeserializerModifier {
             if (isChanged) {
                 String type =
                         value instanceof Byte ? "byte (-128 to 127)" : value instanceof Float ? "float" : "double";
-                throw JsonMappingException.from(context, ShortText.of(text, LONGEST_SHOWN) + " does not fit a " + type);
+                throw new DoesNotFit(context, text, type);
             }
         }
         return read;

@@ -74,7 +74,11 @@ final class JsonExamples {
 
     /** What a value of this type has to be, as in {@code must be one of "RED", "GREEN"}. */
     String rule(JavaType type) {
-        if (type.isEnumType()) {
+        if (type.isReferenceType()) {
+            return rule(type.getContentType());
+        } else if (type.hasRawClass(String.class)) {
+            return "must be text in double quotes";
+        } else if (type.isEnumType()) {
             return constants(type).map(JsonNode::toString).collect(Collectors.joining(", ", "must be one of ", ""));
         }
         List<NamedType> subtypes = subtypes(type);
@@ -85,7 +89,12 @@ final class JsonExamples {
         }
         JsonNode example = of(type);
         if (example.isNull()) {
-            return "must be a value of " + type.toCanonical();
+            return type.isJavaLangObject()
+                    ? "must be a JSON value"
+                    : "must be a valid " + type.getRawClass().getSimpleName();
+        }
+        if (example.isBoolean()) {
+            return "must be true or false";
         }
         if (example.isNumber()) {
             return example.isIntegralNumber() ? "must be a whole number" : "must be a number";

@@ -33,6 +33,7 @@ import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.ServiceCall.Threw;
@@ -103,6 +104,7 @@ public final class PayloadFormat implements Extension {
 
     private volatile boolean copiesLocalValues;
     private final DeclaredType any;
+    private final DeclaredType text;
     private volatile UnaryOperator<SourceRef<?>> arrivingRefs = UnaryOperator.identity();
 
     private PayloadFormat(ExtendedActorSystem system) {
@@ -114,10 +116,21 @@ public final class PayloadFormat implements Extension {
                         .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));
         List.of(JsonCall.class, JsonMethodCall.class, ServiceCall.class, Returned.class, Threw.class)
                 .forEach(classes::add);
-        List.of(StreamCall.class, StreamCall.Opened.class, StreamCall.Part.class)
+        List.of(
+                        JsonCall.Reply.class,
+                        JsonRouting.class,
+                        StreamCall.class,
+                        StreamCall.Opened.class,
+                        StreamCall.Part.class)
                 .forEach(classes::add);
         mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
         this.any = declared(Object.class, "a value of a stream");
+        this.text = declared(String.class, "an element in JSON");
+    }
+
+    /** For the elements of a stream in JSON. */
+    public DeclaredType text() {
+        return text;
     }
 
     /** For values that are sent with the names of their classes. */

@@ -12,23 +12,21 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.LogText;
+import io.swell.shared.input.ShortText;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
@@ -41,7 +39,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,31 +51,54 @@ public final class PayloadJson implements Extension {
 
     private static final String TYPE_FIELD = "@type";
     private static final String REQUEST = "request";
+    private static final int LONGEST_NAME = 60;
 
     private static final AbstractExtensionId<PayloadJson> ID = new AbstractExtensionId<>() {
         @Override
         public PayloadJson createExtension(ExtendedActorSystem system) {
-            return new PayloadJson(PayloadFormat.get(system));
+            return new PayloadJson(PayloadFormat.get(system), false);
         }
     };
 
     private final PayloadFormat format;
     private final ObjectMapper mapper;
     private final JsonExamples examples;
-    private final Map<JavaType, ObjectWriter> writers = new ConcurrentHashMap<>();
+    private final JsonProblems problems;
+    private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, Optional<ObjectWriter>> writers = new ConcurrentHashMap<>();
+    private volatile @Nullable PayloadJson strict;
 
-    private PayloadJson(PayloadFormat format) {
+    private PayloadJson(PayloadFormat format, boolean isStrict) {
         this.format = format;
         this.mapper = format.mapperOfFields(new JsonFactory())
                 .registerModule(ExactNumbers.module())
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
+                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                .disable(SerializationFeature.INDENT_OUTPUT);
         // Second, so that the application's own annotations count.
         mapper.setAnnotationIntrospector(AnnotationIntrospector.pair(
                 mapper.getDeserializationConfig().getAnnotationIntrospector(), new SealedTypes()));
+        if (isStrict) {
+            mapper.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                    .setAnnotationIntrospector(AnnotationIntrospector.pair(
+                            new RequiredFields(),
+                            mapper.getDeserializationConfig().getAnnotationIntrospector()));
+            this.strict = this;
+        }
         this.examples = new JsonExamples(mapper);
+        this.problems = new JsonProblems(mapper, examples);
+    }
+
+    /** The same, but it refuses a field that is given twice, and a record without one of its {@link RequiredFields}. */
+    public PayloadJson strict() {
+        PayloadJson known = strict;
+        if (known == null) {
+            known = new PayloadJson(format, true);
+            strict = known;
+        }
+        return known;
     }
 
     public static PayloadJson get(ClassicActorSystemProvider system) {
@@ -96,17 +116,35 @@ public final class PayloadJson implements Extension {
 
     /** The same with the value's name in problems. */
     public Object read(String json, Type type, String key) {
-        JavaType expected = mapper.constructType(type);
+        JsonProblems.requireWithinLimits(json, key);
+        ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
+        JavaType expected = reader.getValueType();
+        Object value;
         try {
-            if (expected.isPrimitive() && json.strip().equals("null")) {
-                throw BadInput.of(key, examples.rule(expected), "null");
-            }
-            return Optional.<Object>ofNullable(mapper.readValue(json, expected))
-                    .orElseThrow(() -> BadInput.of(key, examples.rule(expected), "null"));
-        } catch (JsonMappingException e) {
-            throw new BadInput(List.of(problem(e, json, expected, key)));
-        } catch (JsonProcessingException e) {
-            throw BadInput.of(key, examples.rule(expected), json);
+            value = expected.isPrimitive() && json.strip().equals("null") ? null : reader.readValue(json);
+        } catch (IOException | RuntimeException e) {
+            throw new BadInput(List.of(problems.of(e, json, expected, key)));
+        }
+        if (value == null) {
+            throw missing(type, key);
+        }
+        return value;
+    }
+
+    /** The problem of a value that is null or absent. */
+    public BadInput missing(Type type, String key) {
+        return BadInput.of(key, examples.rule(mapper.constructType(type)), null);
+    }
+
+    /** The text of a string, and the JSON of any other value without spaces; empty for null and for wrong JSON. */
+    public Optional<String> textOf(String json) {
+        try {
+            JsonProblems.requireWithinLimits(json, REQUEST);
+            return Optional.of(mapper.readTree(json))
+                    .filter(value -> !value.isNull())
+                    .map(value -> value.isTextual() ? value.asText() : value.toString());
+        } catch (JsonProcessingException | BadInput | NumberFormatException e) {
+            return Optional.empty();
         }
     }
 
@@ -117,19 +155,19 @@ public final class PayloadJson implements Extension {
      * @throws BadInput if it is none of these
      */
     public Map<String, String> members(String json, List<String> names) {
-        String rule = names.isEmpty()
-                ? "must be empty, since the method has no parameters"
-                : "must be an object with the fields " + String.join(", ", names) + ", or an array of their values";
+        JsonProblems.requireWithinLimits(json, REQUEST);
         Map<String, String> members = new HashMap<>();
         try (JsonParser parser = mapper.createParser(json.toCharArray())) {
             JsonToken first = parser.nextToken();
             if (first != JsonToken.VALUE_NULL && (first == null || !first.isStructStart())) {
-                throw BadInput.of(REQUEST, rule, json);
+                throw notMembers(json, names);
             }
             while (first.isStructStart() && !parser.nextValue().isStructEnd()) {
                 int position = first == JsonToken.START_OBJECT ? names.indexOf(parser.currentName()) : members.size();
-                if (position < 0 || position >= names.size() || members.containsKey(names.get(position))) {
-                    throw BadInput.of(REQUEST, rule, json);
+                if (position < 0 && !names.isEmpty()) {
+                    throw unknown(parser.currentName(), names);
+                } else if (position < 0 || position >= names.size() || members.containsKey(names.get(position))) {
+                    throw notMembers(json, names);
                 }
                 int begin = (int) parser.currentTokenLocation().getCharOffset();
                 boolean isText = parser.currentToken() == JsonToken.VALUE_STRING;
@@ -143,65 +181,42 @@ public final class PayloadJson implements Extension {
                                         begin, (int) parser.currentLocation().getCharOffset()));
             }
             if (parser.nextToken() != null) {
-                throw BadInput.of(REQUEST, rule, json);
+                throw notMembers(json, names);
             }
             return members;
         } catch (IOException e) {
-            throw BadInput.of(REQUEST, rule, json);
+            throw notMembers(json, names);
         }
+    }
+
+    private BadInput notMembers(String json, List<String> names) {
+        String rule = names.isEmpty()
+                ? "must be empty, since the method has no parameters"
+                : "must be an object with the fields " + String.join(", ", names) + ", or an array of their values";
+        return new BadInput(
+                List.of(problems.malformed(json, REQUEST).orElseGet(() -> BadInput.describe(REQUEST, rule, json))));
+    }
+
+    private static BadInput unknown(String name, List<String> names) {
+        return new BadInput(List.of(REQUEST + "." + LogText.oneLine(ShortText.of(name, LONGEST_NAME))
+                + " is not known: fields are " + String.join(", ", names)));
     }
 
     /** Writes a response. It needs the declared type, since a generic value does not have its type arguments. */
     public String write(Object response, Type type) throws NotSerializableException {
-        JavaType declared = mapper.constructType(type);
+        Optional<ObjectWriter> generic = writers.computeIfAbsent(type, it -> Optional.of(mapper.constructType(it))
+                .filter(JavaType::hasGenericTypes)
+                .map(declared -> DeclaredType.writerOfReference(mapper, declared)));
         return format.attempt(
                 "write " + response.getClass().getName() + " as JSON",
-                () -> declared.hasGenericTypes()
-                        ? writers.computeIfAbsent(declared, it -> DeclaredType.writerOfReference(mapper, it))
-                                .writeValueAsString(new AtomicReference<>(response))
+                () -> generic.isPresent()
+                        ? generic.get().writeValueAsString(new AtomicReference<>(response))
                         : mapper.writeValueAsString(response));
     }
 
     /** A value of this type, with all its fields. */
     public JsonNode example(Type type) {
         return examples.of(mapper.constructType(type));
-    }
-
-    private String problem(JsonMappingException failure, String json, JavaType expected, String root) {
-        StringBuilder path = new StringBuilder(root);
-        JsonNode value = tree(json);
-        for (JsonMappingException.Reference step : failure.getPath()) {
-            String field = step.getFieldName();
-            path.append(field == null ? "[" + step.getIndex() + "]" : "." + field);
-            value = field == null ? value.path(step.getIndex()) : value.path(field);
-        }
-        String key = path.toString();
-        if (failure instanceof UnrecognizedPropertyException unknown) {
-            String fields = Objects.requireNonNullElse(unknown.getKnownPropertyIds(), List.of()).stream()
-                    .map(String::valueOf)
-                    .sorted()
-                    .collect(Collectors.joining(", "));
-            return key + " is not known: " + (fields.isEmpty() ? "there are no fields" : "fields are " + fields);
-        }
-        if (failure instanceof InvalidTypeIdException unknown) {
-            return BadInput.describe(key, examples.rule(unknown.getBaseType()), value);
-        }
-        if (failure instanceof MismatchedInputException wrong && wrong.getTargetType() != null) {
-            JavaType type = failure.getPath().isEmpty() ? expected : mapper.constructType(wrong.getTargetType());
-            return BadInput.describe(key, examples.rule(type), value.isMissingNode() ? null : value);
-        }
-        if (failure instanceof ValueInstantiationException && failure.getCause() != null) {
-            return key + " was refused by its constructor: " + failure.getCause();
-        }
-        return key + " cannot be created from JSON: " + failure.getOriginalMessage();
-    }
-
-    private JsonNode tree(String json) {
-        try {
-            return mapper.readTree(json);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
     }
 
     /** Treats sealed types as if they had {@code JsonTypeInfo} and {@code JsonSubTypes} with the simple names of their classes. */

@@ -105,13 +105,13 @@ class PayloadJsonTest {
             {"items":[{"cuont":1}]}              | request.items[0].cuont is not known: fields are count, size
             {"items":[{"count":1.5}]}            | request.items[0].count must be a whole number, was: 1.5
             {"items":[{"size":"HUGE"}]}          | request.items[0].size must be one of "SMALL", "LARGE", was: "HUGE"
-            {"items":[{"count":-1}]}             | request.items[0] was refused by its constructor: java.lang.IllegalArgumentException: count is negative
-            {"items":7}                          | request.items must be such as [], was: 7
+            {"items":[{"count":-1}]}             | request.items[0] is not valid: count is negative
+            {"items":7}                          | request.items must be such as [{"size":"SMALL","count":1}], was: 7
             {"due":"soon"}                       | request.due must be such as "2030-01-31T12:00:00Z", was: "soon"
             {"payment":{}}                       | request.payment must have "@type" with one of Card, Voucher
             {"payment":{"@type":"java.io.File"}} | request.payment must have "@type" with one of Card, Voucher
             "an order"                           | request must be such as {"items":
-            null                                 | request must be such as {"items":
+            null                                 | request is missing and must be such as {"items":
             """)
     void namesTheFieldThatDoesNotFit(String request, String problem) {
         assertThatThrownBy(() -> json.read(request, Order.class))
