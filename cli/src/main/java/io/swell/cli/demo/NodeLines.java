@@ -40,8 +40,8 @@ final class NodeLines {
     static List<String> plain(ClusterStatus status) {
         return poolOf(status).stream()
                 .flatMap(pool -> pool.nodes().stream())
-                .map(node -> "  node " + node.id() + " state=" + node.state() + " replicas=" + node.replicas()
-                        + " why=\"" + node.why() + "\"")
+                .map(node -> "    node " + node.id() + ": " + node.state()
+                        + (node.replicas() == 0 ? "" : ", " + node.replicas() + (node.replicas() == 1 ? " replica" : " replicas")))
                 .toList();
     }
 
@@ -50,7 +50,7 @@ final class NodeLines {
                 ? "none added"
                 : String.format(
                         Locale.ROOT,
-                        "at most %d added, for %.0f node-seconds; keeping them all the time would have taken %.0f",
+                        "at most %d added, for %.0f node-seconds; %.0f if kept all the time",
                         usage.peakNodes(),
                         usage.paid().nodeSeconds(),
                         usage.fixedFleet().nodeSeconds());

@@ -1,11 +1,13 @@
 package io.swell.cli.demo;
 
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.DirectoryCommand.Availability;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints lines: scale events as they happen, and from time to time the state of each deployment. */
+/** Prints short lines: scale events as they happen, and from time to time the state of each deployment. */
 final class PlainDisplay implements DemoDisplay {
 
     private static final long INTERVAL_MICROS = 5_000_000;
@@ -26,12 +28,14 @@ final class PlainDisplay implements DemoDisplay {
         }
         List<ScaleEvent> events = view.events();
         events.subList(Math.min(eventsPrinted, events.size()), events.size())
-                .forEach(event -> out.println(SummaryText.event(event, view.startMillis())));
+                .forEach(event -> SummaryText.wrapped(SummaryText.event(event, view.startMillis())).forEach(out::println));
         eventsPrinted = events.size();
         if (view.elapsedMicros() >= nextMicros) {
             nextMicros = view.elapsedMicros() - view.elapsedMicros() % INTERVAL_MICROS + INTERVAL_MICROS;
             out.println(progress(view));
-            view.status().deployments().forEach(each -> out.println(line(each)));
+            List<DeploymentStatus> deployments = view.status().deployments();
+            int longest = deployments.stream().mapToInt(each -> each.deployment().name().length()).max().orElse(1);
+            deployments.forEach(each -> SummaryText.wrapped(line(each, longest)).forEach(out::println));
             NodeLines.plain(view.status()).forEach(out::println);
         }
         out.flush();
@@ -47,23 +51,36 @@ final class PlainDisplay implements DemoDisplay {
         closed = true;
     }
 
+    /** Outcomes that have not occurred are left out. */
     private static String progress(DemoView view) {
-        return String.format(
-                Locale.ROOT,
-                "%d of %d s: %s",
-                view.elapsedSeconds(),
-                view.totalSeconds(),
-                SummaryText.requests(view.counts()));
+        OutcomeCounts counts = view.counts();
+        List<String> parts = new ArrayList<>();
+        parts.add(String.format(Locale.ROOT, "%,d sent, %,d completed", counts.sent(), counts.completed()));
+        addIfAny(parts, counts.rejected(), "rejected");
+        addIfAny(parts, counts.expired(), "expired");
+        addIfAny(parts, counts.failed(), "failed");
+        return view.elapsedSeconds() + " of " + view.totalSeconds() + " s: " + String.join(", ", parts);
     }
 
-    private static String line(DeploymentStatus status) {
-        return "  " + status.deployment()
-                + " ongoing=" + status.ongoing()
-                + " queued=" + status.queued()
-                + " desired=" + StatusTable.desired(status)
-                + " target=" + status.target()
-                + " running=" + StatusTable.running(status)
-                + " where=" + StatusTable.where(status, ",")
-                + " reason=\"" + StatusTable.reason(status) + "\"";
+    /** Reasons are printed only with scale events. */
+    private static String line(DeploymentStatus status, int nameWidth) {
+        List<String> parts = new ArrayList<>();
+        parts.add(status.running() + (status.running() == 1 ? " replica" : " replicas"));
+        addIfAny(parts, status.starting(), "starting");
+        addIfAny(parts, status.draining(), "draining");
+        addIfAny(parts, status.pending(), "without room");
+        List<String> requests = new ArrayList<>();
+        requests.add(status.ongoing() + (status.ongoing() == 1 ? " request" : " requests"));
+        addIfAny(requests, status.queued(), "waiting");
+        String name = status.deployment().name();
+        return "    " + name + " ".repeat(nameWidth - name.length() + 2) + String.join(", ", parts) + "; "
+                + String.join(", ", requests)
+                + (status.health() == Availability.DEPLOYED ? "" : "; " + StatusTable.reason(status));
+    }
+
+    private static void addIfAny(List<String> parts, long count, String what) {
+        if (count > 0) {
+            parts.add(String.format(Locale.ROOT, "%,d %s", count, what));
+        }
     }
 }

@@ -24,31 +24,30 @@ final class StatusTable {
                     desired(each),
                     each.target(),
                     running(each),
-                    where(each, " "),
+                    where(each.hosts()),
                     reason(each));
         }
         return table.lines();
     }
 
     /** With one decimal; a dash if the policy has not answered yet. */
-    static String desired(DeploymentStatus status) {
+    private static String desired(DeploymentStatus status) {
         return Double.isNaN(status.desired()) ? "-" : String.format(Locale.ROOT, "%.1f", status.desired());
     }
 
     /** {@code 3+1-2}: three run, one starts, two drain. */
-    static String running(DeploymentStatus status) {
+    private static String running(DeploymentStatus status) {
         return status.running()
                 + (status.starting() > 0 ? "+" + status.starting() : "")
                 + (status.draining() > 0 ? "-" + status.draining() : "");
     }
 
     /** Hosts, or only their ports if all are on one machine. */
-    static String where(DeploymentStatus status, String separator) {
-        List<String> hosts = status.hosts();
+    static String where(List<String> hosts) {
         long machines = hosts.stream().map(StatusTable::machine).distinct().count();
         return hosts.stream()
                 .map(host -> machines == 1 ? host.substring(machine(host).length()) : host)
-                .collect(Collectors.joining(separator));
+                .collect(Collectors.joining(" "));
     }
 
     /** The problem if there is one, otherwise the latest reason. */

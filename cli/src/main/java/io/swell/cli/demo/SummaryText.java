@@ -9,6 +9,10 @@ import java.util.Locale;
 final class SummaryText {
 
     private static final int MOST_EVENTS = 40;
+    private static final int WIDTH = 80;
+
+    /** Of the labels of the summary, and of the time of an event. */
+    private static final String INDENT = " ".repeat(10);
 
     private SummaryText() {}
 
@@ -16,7 +20,7 @@ final class SummaryText {
     static List<String> lines(DemoSummary summary) {
         List<String> lines = new ArrayList<>();
         lines.add("Requests  " + requests(summary.requests()));
-        lines.add("Messages  " + messages(summary));
+        lines.addAll(wrapped("Messages  " + messages(summary)));
         lines.add("");
         TextTable table = new TextTable("deployment", ">ups", ">downs", ">fewest", ">most", "ran on");
         summary.deployments()
@@ -26,7 +30,7 @@ final class SummaryText {
                         each.scaleDowns(),
                         each.minRunning(),
                         each.maxRunning(),
-                        String.join(" ", each.hosts())));
+                        StatusTable.where(each.hosts())));
         lines.addAll(table.lines());
         return lines;
     }
@@ -35,7 +39,7 @@ final class SummaryText {
     static List<String> events(List<ScaleEvent> events, long startMillis) {
         List<String> lines = new ArrayList<>();
         lines.add(events.isEmpty() ? "No scale events" : "Scale events");
-        events.stream().limit(MOST_EVENTS).forEach(event -> lines.add("  " + event(event, startMillis)));
+        events.stream().limit(MOST_EVENTS).forEach(event -> lines.addAll(wrapped(event(event, startMillis))));
         if (events.size() > MOST_EVENTS) {
             lines.add("  … and " + (events.size() - MOST_EVENTS) + " more");
         }
@@ -63,6 +67,22 @@ final class SummaryText {
                 event.before(),
                 event.after(),
                 event.reason());
+    }
+
+    /** Breaks a line between words, and indents the rest. */
+    static List<String> wrapped(String line) {
+        List<String> lines = new ArrayList<>();
+        String rest = line;
+        while (rest.length() > WIDTH) {
+            int space = rest.lastIndexOf(' ', WIDTH);
+            if (space < INDENT.length()) {
+                break;
+            }
+            lines.add(rest.substring(0, space));
+            rest = INDENT + rest.substring(space + 1);
+        }
+        lines.add(rest);
+        return lines;
     }
 
     private static String messages(DemoSummary summary) {

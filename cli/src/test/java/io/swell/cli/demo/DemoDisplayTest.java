@@ -105,7 +105,7 @@ class DemoDisplayTest {
 
     @Test
     void showsHostNamesOnlyIfReplicasRunOnSeveralMachines() {
-        assertThat(StatusTable.where(Statuses.running("a", 2, List.of("10.0.0.1:25520", "10.0.0.2:25520")), " "))
+        assertThat(StatusTable.where(List.of("10.0.0.1:25520", "10.0.0.2:25520")))
                 .isEqualTo("10.0.0.1:25520 10.0.0.2:25520");
     }
 
@@ -134,12 +134,13 @@ class DemoDisplayTest {
     void printsScaleEventsAsTheyHappenAndDeploymentsEveryFewSeconds() {
         DemoDisplay plain = new PlainDisplay(out);
 
-        plain.show(view(0.3, Statuses.of(CHECKOUT)));
+        plain.show(view(0.3, Statuses.of(CHECKOUT, BROKEN)));
         assertThat(written())
                 .isEqualTo(
                         """
-                        0 of 60 s: 1,234 sent = 1,200 completed + 0 rejected + 0 expired + 0 failed + 34 open
-                          checkout ongoing=12 queued=4 desired=4.0 target=4 running=3+1-2 where=:25521,:25522 reason="12 ongoing want 4.0"
+                        0 of 60 s: 1,234 sent, 1,200 completed
+                            checkout  3 replicas, 1 starting, 2 draining; 12 requests, 4 waiting
+                            broken    0 replicas, 1 without room; 0 requests; UNHEALTHY: no such class
                         """);
         plain.show(view(4.9, Statuses.of(CHECKOUT), EVENT));
         assertThat(written()).isEqualTo(" +21.0 s  checkout 2 → 4  12 ongoing want 4.0\n");
@@ -151,6 +152,17 @@ class DemoDisplayTest {
         plain.close();
         plain.show(view(30, Statuses.of(CHECKOUT)));
         assertThat(written()).isEmpty();
+    }
+
+    @Test
+    void breaksALongReasonIntoShortLinesAndLosesNoWord() {
+        String reason = "11.3 requests on average over 3 s need 4 replicas at 3 each (target-ongoing-requests); ".repeat(3).trim();
+
+        new PlainDisplay(out).show(view(0, Statuses.of(), new ScaleEvent("checkout", 1_000_000, 1, 4, reason)));
+
+        String text = written();
+        assertThat(text.lines()).allMatch(line -> line.length() <= 80);
+        assertThat(text.replaceAll("\n +", " ")).contains(reason);
     }
 
     @Test

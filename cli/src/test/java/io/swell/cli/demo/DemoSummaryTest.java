@@ -59,14 +59,15 @@ class DemoSummaryTest {
                 .isEqualTo(
                         """
                         Requests  3,456 sent = 3,450 completed + 4 rejected + 2 expired + 0 failed
-                        Messages  183 reached the controller in 60.3 s from 3 processes (12 heartbeats, 7 urgent); one per handle and interval would have been 3,615
+                        Messages  183 reached the controller in 60.3 s from 3 processes (12 heartbeats,
+                                  7 urgent); one per handle and interval would have been 3,615
 
                         deployment  ups  downs  fewest  most  ran on
-                        checkout      2      3       1     4  127.0.0.1:25521 127.0.0.1:25522
+                        checkout      2      3       1     4  :25521 :25522
 
                         Scale events
-                           +12.3 s  checkout 1 → 3  8.1 ongoing want 2.7
-                           +30.0 s  checkout 3 → 1  quiet for 4 s""");
+                         +12.3 s  checkout 1 → 3  8.1 ongoing want 2.7
+                         +30.0 s  checkout 3 → 1  quiet for 4 s""");
     }
 
     @Test
