@@ -23,8 +23,8 @@ const COUNTED = {
   "refusals priority": "refused: displaced by a higher priority",
   "refusals deadline": "refused: too little time left",
   "refusals retry_budget": "not retried: budget used up",
-  "keys hit": "found their key loaded",
-  "keys miss": "had to load their key",
+  "keys hit": "× a key was in the cache",
+  "keys miss": "× a key had to be loaded",
   "outliers failing": "× a failing replica avoided",
   "outliers slow": "× a slow replica avoided",
 };
@@ -37,7 +37,7 @@ export function requests(name, heard) {
   const failed = list("Requests that failed lately");
   const slowest = list("Slowest requests of the last 5 min");
   const counts = h("ol");
-  const counted = h("div", { hidden: true }, h("h2", {}, "Keys, retries and refusals of the last 5 min"), counts);
+  const counted = h("div", { hidden: true }, h("h2", {}, "In the last 5 min"), counts);
   const element = h("section", { class: "card requests", hidden: true, "aria-label": "Failed and slowest requests" }, counted, failed.element, slowest.element);
 
   async function look() {

@@ -38,7 +38,10 @@ public record DetailView(
 
         public static Settings of(DeploymentConfig config) {
             AutoscalingConfig autoscaling = config.autoscaling();
-            Map<String, String> values = ofPolicy(autoscaling);
+            // With a fixed number, the keys of the policy change nothing, and only the maximum can be raised alone.
+            Map<String, String> values = autoscaling.minReplicas() == autoscaling.maxReplicas()
+                    ? new LinkedHashMap<>(Map.of("max-replicas", ""))
+                    : ofPolicy(autoscaling);
             values.put("min-replicas", Integer.toString(autoscaling.minReplicas()));
             values.put("max-replicas", Integer.toString(autoscaling.maxReplicas()));
             values.putIfAbsent(

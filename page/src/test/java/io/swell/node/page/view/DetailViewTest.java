@@ -7,10 +7,23 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.replay.SettingChanges;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DetailViewTest {
+
+    @Test
+    void whatIfOffersNoDelaysForAFixedNumber() {
+        DeploymentConfig config = SwellSettings.fromConfig(
+                        ConfigFactory.parseString("swell.deployments.a.replicas = 3").withFallback(ConfigFactory.load()))
+                .deployments()
+                .get(0);
+
+        assertThat(DetailView.Settings.of(config).autoscaling())
+                .containsEntry("max-replicas", "3")
+                .doesNotContainKey("upscale-delay");
+    }
 
     @ParameterizedTest
     @CsvSource({
