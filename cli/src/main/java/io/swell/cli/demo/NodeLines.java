@@ -41,7 +41,9 @@ final class NodeLines {
         return poolOf(status).stream()
                 .flatMap(pool -> pool.nodes().stream())
                 .map(node -> "    node " + node.id() + ": " + node.state()
-                        + (node.replicas() == 0 ? "" : ", " + node.replicas() + (node.replicas() == 1 ? " replica" : " replicas")))
+                        + (node.replicas() == 0
+                                ? ""
+                                : ", " + node.replicas() + (node.replicas() == 1 ? " replica" : " replicas")))
                 .toList();
     }
 

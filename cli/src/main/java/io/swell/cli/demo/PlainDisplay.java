@@ -28,13 +28,17 @@ final class PlainDisplay implements DemoDisplay {
         }
         List<ScaleEvent> events = view.events();
         events.subList(Math.min(eventsPrinted, events.size()), events.size())
-                .forEach(event -> SummaryText.wrapped(SummaryText.event(event, view.startMillis())).forEach(out::println));
+                .forEach(event -> SummaryText.wrapped(SummaryText.event(event, view.startMillis()))
+                        .forEach(out::println));
         eventsPrinted = events.size();
         if (view.elapsedMicros() >= nextMicros) {
             nextMicros = view.elapsedMicros() - view.elapsedMicros() % INTERVAL_MICROS + INTERVAL_MICROS;
             out.println(progress(view));
             List<DeploymentStatus> deployments = view.status().deployments();
-            int longest = deployments.stream().mapToInt(each -> each.deployment().name().length()).max().orElse(1);
+            int longest = deployments.stream()
+                    .mapToInt(each -> each.deployment().name().length())
+                    .max()
+                    .orElse(1);
             deployments.forEach(each -> SummaryText.wrapped(line(each, longest)).forEach(out::println));
             NodeLines.plain(view.status()).forEach(out::println);
         }

@@ -37,6 +37,11 @@ public final class RunningCluster {
                         node -> findings.add(
                                 node
                                         + " declares other deployments than the controller's node, and its log names the keys: give all nodes the same file"));
+        if (!status.indispensableNodes().isEmpty()) {
+            findings.add("this cluster of two does not survive the loss of "
+                    + String.join(" or ", status.indispensableNodes())
+                    + ", since the other node then ends too: run three nodes with the role controller");
+        }
         Set<String> running =
                 status.deployments().stream().map(DeploymentView::name).collect(Collectors.toSet());
         declared.stream()

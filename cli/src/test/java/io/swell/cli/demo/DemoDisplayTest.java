@@ -156,7 +156,9 @@ class DemoDisplayTest {
 
     @Test
     void breaksALongReasonIntoShortLinesAndLosesNoWord() {
-        String reason = "11.3 requests on average over 3 s need 4 replicas at 3 each (target-ongoing-requests); ".repeat(3).trim();
+        String reason = "11.3 requests on average over 3 s need 4 replicas at 3 each (target-ongoing-requests); "
+                .repeat(3)
+                .trim();
 
         new PlainDisplay(out).show(view(0, Statuses.of(), new ScaleEvent("checkout", 1_000_000, 1, 4, reason)));
 

@@ -11,6 +11,16 @@ import org.junit.jupiter.api.Test;
 class RunningClusterTest {
 
     @Test
+    void namesTheNodeWithoutWhichAClusterOfTwoEnds() throws IOException {
+        String status = "{\"deployments\": [], \"indispensableNodes\": [\"node1:25520\"]}";
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .singleElement()
+                .asString()
+                .contains("does not survive the loss of node1:25520", "three nodes with the role controller");
+    }
+
+    @Test
     void findsBlockingHandlersMissingRoomAndDifferingNodes() throws IOException {
         String status =
                 """

@@ -17,6 +17,7 @@ import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.OrderView;
 import io.swell.node.management.view.RequestsView;
+import io.swell.node.membership.IndispensableNodes;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
@@ -178,10 +179,13 @@ final class ManagementRoutes {
                                 JsonResponses.old(view(known.value(), List.of(), Optional.empty()), known.age())));
     }
 
-    private static DeploymentsView view(
+    private DeploymentsView view(
             List<DeploymentStatus> deployments, List<String> differingNodes, Optional<NodesStatus> nodes) {
         return new DeploymentsView(
-                deployments.stream().map(DeploymentView::of).toList(), differingNodes, nodes.orElse(null));
+                deployments.stream().map(DeploymentView::of).toList(),
+                differingNodes,
+                nodes.orElse(null),
+                IndispensableNodes.ofPair(system));
     }
 
     private CompletionStage<HttpResponse> deployment(DeploymentId deployment) {

@@ -59,7 +59,7 @@ public final class SwellDowningProvider extends DowningProvider {
 
     /** Creates the configured strategy as Akka does, whose own code for it is not public. */
     private Voters voters(String dataCenter, UniqueAddress self) {
-        String role = role();
+        String role = role(system.settings().config());
         return switch (settings.DowningStrategy()) {
             case "keep-majority" -> new Voters(role, 0, voting -> new KeepRoleMajority(dataCenter, self, role));
             case "keep-oldest" -> {
@@ -94,10 +94,14 @@ public final class SwellDowningProvider extends DowningProvider {
     }
 
     /** The role that the operator set for the strategy, or else that of nodes that can run the controller. */
-    private String role() {
-        Config config = system.settings().config();
-        String key = CONFIG + settings.DowningStrategy() + ".role";
-        String configured = config.hasPath(key) ? config.getString(key) : "";
+    static String role(Config config) {
+        String configured = configuredRole(config);
         return configured.isEmpty() ? ControllerSingleton.ROLE : configured;
+    }
+
+    /** Empty if the strategy has none. */
+    static String configuredRole(Config config) {
+        String key = CONFIG + config.getString(CONFIG + "active-strategy") + ".role";
+        return config.hasPath(key) ? config.getString(key) : "";
     }
 }

@@ -26,7 +26,7 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
 
     /** The role by which any controller finds the processes of a pool. The id follows it. */
     static String rolePrefix(String pool) {
-        return "swell-process:" + pool + ":";
+        return ProcessPools.ROLE_PREFIX + pool + ":";
     }
 
     /** The settings in which a process differs from the node that starts it. */

@@ -7,6 +7,7 @@ import akka.cluster.typed.Cluster;
 import io.swell.controller.ControllerHosts;
 import io.swell.node.page.view.NodesView.NodeView;
 import io.swell.node.page.view.NodesView.Room;
+import io.swell.node.providers.ProcessPools;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
@@ -28,9 +29,6 @@ final class ClusterNodes {
 
     /** Akka gives every member a role for its data center. */
     private static final String DATA_CENTER = "dc-";
-
-    /** The provider {@code processes} marks its members with a role, to find them again. */
-    private static final String PROCESS_MARK = "swell-process:";
 
     private ClusterNodes() {}
 
@@ -66,7 +64,8 @@ final class ClusterNodes {
                             address,
                             unreachable.contains(member) ? "unreachable" : state(member, process),
                             member.getRoles().stream()
-                                    .filter(role -> !role.startsWith(DATA_CENTER) && !role.startsWith(PROCESS_MARK))
+                                    .filter(role ->
+                                            !role.startsWith(DATA_CENTER) && !role.startsWith(ProcessPools.ROLE_PREFIX))
                                     .sorted()
                                     .toList(),
                             address.equals(controller),

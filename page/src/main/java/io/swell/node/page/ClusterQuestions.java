@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import io.swell.controller.ControllerHosts;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.view.DeploymentView;
+import io.swell.node.membership.IndispensableNodes;
 import io.swell.node.page.view.DetailView;
 import io.swell.node.page.view.DetailView.Settings;
 import io.swell.node.page.view.HeaderView;
@@ -75,9 +76,13 @@ final class ClusterQuestions {
                         (known, rooms) -> new NodesView(
                                 overview(status, known).header(),
                                 ClusterNodes.of(system, status, rooms),
-                                status.nodes().orElse(null))))
-                .exceptionally(failure ->
-                        new NodesView(header(reason(failure), 0), ClusterNodes.of(system, null, List.of()), null));
+                                status.nodes().orElse(null),
+                                IndispensableNodes.of(system))))
+                .exceptionally(failure -> new NodesView(
+                        header(reason(failure), 0),
+                        ClusterNodes.of(system, null, List.of()),
+                        null,
+                        IndispensableNodes.of(system)));
     }
 
     /** One deployment; while no controller answers, only its history. */

@@ -13,6 +13,26 @@ const MOST_NAMES = 8;
 /** A process reports every second; without reports for this long, it has a problem. */
 const OLD_SECONDS = 5;
 
+/**
+ * What the loss of a node leads to.
+ *
+ * @param {Pick<ClusterNode, "address" | "controls" | "state" | "roles">[]} all
+ * @param {string[]} indispensable addresses of the nodes whose crash ends all others
+ */
+export function afterALoss(all, indispensable) {
+  const hasNext = all.some((node) => !node.controls && node.state === "up" && node.roles.includes("controller"));
+  if (indispensable.length > 0) {
+    const cluster = all.length === 2 ? "This cluster of two" : "This cluster";
+    const rest = all.length === 2 ? "the other node then ends too" : "the other nodes then end too";
+    const voters = all.filter((node) => node.roles.includes("controller")).length;
+    const cure = voters < 3 ? "Run three nodes with the role controller." : "Check the strategy of the split brain resolver.";
+    return `${cluster} does not survive the loss of ${indispensable.join(" or ")}: ${rest}. ${cure}`;
+  }
+  return hasNext
+    ? "If that node goes, the oldest of the others takes over."
+    : "No other node has the role controller: if that node goes, nothing is scaled until one is back.";
+}
+
 /** @returns {import("./app.js").View} */
 export function nodes() {
   const numbers = band();
@@ -24,17 +44,15 @@ export function nodes() {
   const rows = new Map();
 
   /** @param {import("./types.js").Nodes} message */
-  function show({ header, nodes: all, pools }) {
+  function show({ header, nodes: all, pools, indispensable }) {
     numbers.show(header);
     if (!header.away) {
       fill(cards, ...(pools?.pools ?? []).map((pool) => poolCard(pool, header.at)));
     }
     if (header.controller.since > 0) {
       const age = duration(Math.max(0, header.at - header.controller.since) / 1000);
-      const next = all.some((node) => !node.controls && node.state === "up" && node.roles.includes("controller"))
-        ? "If that node goes, the oldest of the others takes over."
-        : "No other node has the role controller: if that node goes, nothing is scaled until one is back.";
-      say(about, `The controller has run on ${header.controller.address} for ${age}. ${next}`);
+      say(about, `The controller has run on ${header.controller.address} for ${age}. ${afterALoss(all, indispensable)}`);
+      about.classList.toggle("fragile", indispensable.length > 0);
     }
     const order = [...all].sort((one, other) => trouble(other) - trouble(one) || (one.address < other.address ? -1 : 1));
     for (const node of order) {

@@ -106,7 +106,7 @@
  * @property {{stepSeconds: number, paid: number[], used: number[]}} timeline
  */
 
-/** @typedef {{header: Header, nodes: ClusterNode[], pools: {pools: Pool[]} | null}} Nodes */
+/** @typedef {{header: Header, nodes: ClusterNode[], pools: {pools: Pool[]} | null, indispensable: string[]}} Nodes */
 
 /** @typedef {{name: string, load: (number | null)[], capacity: (number | null)[]}} Line */
 

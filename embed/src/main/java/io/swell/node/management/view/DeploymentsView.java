@@ -13,11 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param deployments in order of name
  * @param differingNodes addresses of nodes that declare other deployments than the node of the controller; absent for none
  * @param nodes absent without node pools
+ * @param indispensableNodes in a cluster of two, the addresses of nodes whose crash ends the other one too; otherwise absent
  */
 public record DeploymentsView(
         List<DeploymentView> deployments,
         @JsonInclude(Include.NON_EMPTY) List<String> differingNodes,
-        @JsonInclude(Include.NON_NULL) @Nullable NodesStatus nodes) {
+        @JsonInclude(Include.NON_NULL) @Nullable NodesStatus nodes,
+        @JsonInclude(Include.NON_EMPTY) List<String> indispensableNodes) {
+
+    /** Without indispensable nodes. */
+    public DeploymentsView(List<DeploymentView> deployments, List<String> differingNodes, @Nullable NodesStatus nodes) {
+        this(deployments, differingNodes, nodes, List.of());
+    }
 
     /** Without node pools. */
     public DeploymentsView(List<DeploymentView> deployments, List<String> differingNodes) {
@@ -27,5 +34,6 @@ public record DeploymentsView(
     public DeploymentsView {
         Objects.requireNonNull(deployments); // absent if other software answers at that port
         differingNodes = Objects.requireNonNullElse(differingNodes, List.of()); // absent in answers of earlier versions
+        indispensableNodes = Objects.requireNonNullElse(indispensableNodes, List.of());
     }
 }

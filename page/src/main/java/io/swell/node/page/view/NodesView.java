@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The nodes of the cluster, in order of address.
  *
  * @param pools null without node pools, or if no controller answers
+ * @param indispensable addresses of the nodes whose crash ends all others
  */
-public record NodesView(HeaderView header, List<NodeView> nodes, @Nullable NodesStatus pools) {
+public record NodesView(
+        HeaderView header, List<NodeView> nodes, @Nullable NodesStatus pools, List<String> indispensable) {
 
     /**
      * One node.

@@ -15,8 +15,8 @@ class DetailViewTest {
 
     @Test
     void whatIfOffersNoDelaysForAFixedNumber() {
-        DeploymentConfig config = SwellSettings.fromConfig(
-                        ConfigFactory.parseString("swell.deployments.a.replicas = 3").withFallback(ConfigFactory.load()))
+        DeploymentConfig config = SwellSettings.fromConfig(ConfigFactory.parseString("swell.deployments.a.replicas = 3")
+                        .withFallback(ConfigFactory.load()))
                 .deployments()
                 .get(0);
 

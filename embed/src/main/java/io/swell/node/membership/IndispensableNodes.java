@@ -1,0 +1,89 @@
+package io.swell.node.membership;
+
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.sbr.SplitBrainResolverProvider;
+import akka.cluster.typed.Cluster;
+import com.typesafe.config.Config;
+import io.swell.node.providers.ProcessPools;
+import io.swell.shared.id.ProcessId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.StreamSupport;
+
+/**
+ * Finds the nodes whose crash ends all others, because the split brain resolver then gives up the rest. It knows Swell's
+ * resolver and Akka's; with another downing provider it finds none.
+ */
+public final class IndispensableNodes {
+
+    private static final String RESOLVER = "akka.cluster.split-brain-resolver";
+    private static final Set<MemberStatus> COUNTED = Set.of(MemberStatus.up(), MemberStatus.leaving());
+
+    private IndispensableNodes() {}
+
+    /** Their addresses, as this node sees the cluster. */
+    public static List<String> of(ActorSystem<?> system) {
+        return addresses(among(members(system), system.settings().config()));
+    }
+
+    /**
+     * The same for a cluster of two, whose second node looks like a reserve and is none; otherwise empty. A node with a process
+     * of its own pool is no such cluster.
+     */
+    public static List<String> ofPair(ActorSystem<?> system) {
+        List<Member> members = members(system);
+        return members.size() == 2 && members.stream().noneMatch(ProcessPools::includes)
+                ? addresses(among(members, system.settings().config()))
+                : List.of();
+    }
+
+    /** @param members in order of address */
+    static List<Member> among(List<Member> members, Config config) {
+        String provider = config.getString("akka.cluster.downing-provider-class");
+        boolean isOwn = provider.equals(SwellDowningProvider.class.getName());
+        if (members.size() < 2 || !(isOwn || provider.equals(SplitBrainResolverProvider.class.getName()))) {
+            return List.of();
+        }
+        Config resolver = config.getConfig(RESOLVER);
+        String strategy = resolver.getString("active-strategy");
+        String role = isOwn ? SwellDowningProvider.role(config) : SwellDowningProvider.configuredRole(config);
+        List<Member> withRole =
+                members.stream().filter(member -> member.hasRole(role)).toList();
+        if (isOwn && withRole.size() == 1) {
+            return withRole; // with any strategy, a side without voters ends
+        }
+        List<Member> voters = withRole.isEmpty() ? members : withRole;
+        return switch (strategy) {
+            case "keep-majority" -> {
+                // At a tie the lower address wins, but Swell's resolver first counts the other members.
+                boolean isTie = voters.size() == 2 && (!isOwn || members.size() == 2);
+                yield voters.size() == 1 || isTie ? List.of(voters.get(0)) : List.of();
+            }
+            case "keep-oldest" ->
+                voters.size() > 2 && resolver.getBoolean("keep-oldest.down-if-alone")
+                        ? List.of()
+                        : voters.stream().sorted(Member.ageOrdering()).limit(1).toList();
+            case "static-quorum" -> {
+                int quorum = resolver.getInt("static-quorum.quorum-size");
+                List<Member> counted = isOwn && voters.size() < quorum ? members : voters;
+                yield counted.size() <= quorum ? counted : List.of();
+            }
+            case "down-all" -> voters;
+            default -> List.of();
+        };
+    }
+
+    private static List<Member> members(ActorSystem<?> system) {
+        return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                .filter(member -> COUNTED.contains(member.status()))
+                .toList();
+    }
+
+    private static List<String> addresses(List<Member> members) {
+        return members.stream()
+                .map(member -> ProcessId.of(member.address().toString(), 0).address())
+                .toList();
+    }
+}
