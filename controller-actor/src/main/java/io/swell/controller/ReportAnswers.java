@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 
 /**
  * Acknowledges load reports, with the time until the next one. A report that came in its round is acknowledged together
- * with the others of the round; see docs/adr/0017-reports-come-in-rounds.md.
+ * with the others of the round; see {@link io.swell.controller.pace.ReportRounds}.
  */
 final class ReportAnswers {
 

@@ -11,6 +11,10 @@ import java.util.concurrent.CompletionStage;
  * replicas' dispatcher and may block, but a replica that blocks in one request begins no other one; {@link
  * ReplicaContext#executor} runs several at a time. Anything thrown, including errors, fails only that request.
  *
+ * <p>No setting makes the calls concurrent. Handlers rely on this guarantee to keep state in plain fields, and
+ * breaking it gives wrong answers without a sign, whereas blocking is only slow, and is reported. For one object per
+ * request at a time, set {@code max-ongoing-requests = 1} and run more replicas.
+ *
  * @param <Q> class of the requests
  * @param <A> class of the responses
  */

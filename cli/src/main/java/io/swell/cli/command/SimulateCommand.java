@@ -148,7 +148,11 @@ final class SimulateCommand extends Subcommand {
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private String seed = "1";
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the result here, with all scale events.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description =
+                    "Write the result here, with all scale events. --bound adds lowerBound and lowerBoundWithoutWaiting, in replica-seconds; --sweep adds setPoint and frontier (overall, own or dominated).")
     private @Nullable Path json;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Write a page with plots here; it needs no network.")

@@ -76,7 +76,7 @@ public record NodeSetup(Config config, Optional<String> system) {
         Config artery = config.getConfig("akka.remote.artery");
         if (!artery.getStringList("large-message-destinations").contains(PayloadChannel.PATH)) {
             findings.add("requests and responses above " + artery.getString("advanced.maximum-frame-size")
-                    + " cannot be sent between nodes: add the settings of docs/calls.md#what-can-be-sent");
+                    + " cannot be sent between nodes: add the settings of docs/existing-cluster.md");
         }
         findings.addAll(poolFindings());
         LateTermination.problem(artery).ifPresent(findings::add);

@@ -7,8 +7,10 @@ import java.time.Duration;
  * them; reports that arrive together share one wake-up, and a deployment in all of them is decided once.
  *
  * <p>An interval has enough rounds to limit each to some {@link #PROCESSES_PER_ROUND} processes; the identity of a
- * process determines its round. Rounds follow the controller's clock; a process is told how long to wait. See
- * docs/adr/0017-reports-come-in-rounds.md.
+ * process determines its round. Rounds follow the controller's clock; a process is told how long to wait.
+ *
+ * <p>A wake-up costs 50 to 150 µs. The price of rounds is that a report may wait 10 ms for the others; urgent ones do
+ * not. A single round would bring hundreds of reports at once, and polling would need one more message per report.
  */
 public final class ReportRounds {
 

@@ -23,6 +23,15 @@ import java.util.Set;
  * What a controller saves for the next one: maps of texts in Distributed Data, replicated to each process that may host
  * the controller. Only those processes count for a majority; a program's own Distributed Data is separate. {@link
  * StateStore} also keeps each copy on disk, for a restart of all nodes.
+ *
+ * <p>Entries are ordered by a time of their own, not by terms: after a stop of all nodes, one that missed changes may
+ * start first, and take higher terms than those that made the changes. A controller replaces only what it has read,
+ * and adds one to its time; if it decides nothing, it writes nothing. If a node brings an unknown entry with another
+ * order, a higher target or another configuration, the controller reads everything again.
+ *
+ * <p>An operator's command also takes the clock, since two parts of a cluster that do not know of each other share no
+ * counter. Commands are minutes apart, clocks seconds. Automatic decisions take no clock, so that they never outrank a
+ * command. Writing only with a majority of all nodes ever known would leave a lone node without a memory.
  */
 public final class ControllerData implements Extension {
 

@@ -6,6 +6,9 @@ package io.swell.node.membership;
  *
  * <p>A cluster without a node that can run the controller is younger than all others, and stays so. One that was formed by
  * version 0.1 is older than all others, since its nodes do not give up.
+ *
+ * <p>The larger cluster would be the better one to keep, but as nodes leave, both could find themselves smaller, or
+ * neither. Its nodes end, since an Akka member cannot change its cluster without a new actor system.
  */
 final class ClusterAge {
 

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Decides what the fate of an attempt means for its call: an answer, a retry, or nothing. Each caller is answered exactly once.
  *
  * <p>A timeout or a cancellation ends the caller's waiting, not the replica's work: an orphaned attempt keeps its slot and counts
- * as running until its replica answers, ends or does not have it (docs/adr/0042-expired-requests-keep-their-slot.md).
+ * as running until its replica answers, ends or does not have it. Java cannot force user code to stop, so counting it as
+ * ended would overload the replica and hide load from the autoscaler. When a replica ends, its attempts fail only after {@code
+ * death-grace}, since that news may overtake its last answers.
  *
  * <p>One thread only; {@code nowNanos} is {@link System#nanoTime()}.
  */

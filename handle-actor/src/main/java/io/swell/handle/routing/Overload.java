@@ -8,6 +8,10 @@ import io.swell.handle.statistics.ResponseTimes;
  *
  * <p>The only evidence is a call that waited, began with less time than answers take, and timed out. A long queue is none. So
  * nothing changes for a load that is answered in time. Shared by the handles of a process; thread-safe.
+ *
+ * <p>Serving the newest call first, or refusing by an estimate, would fail calls of bursts and of pools of clients,
+ * which have long queues and lose nothing. The price of waiting for evidence is one round of wasted slots. {@code
+ * HealthyLoadsPropertyTest} compares the handles with a plain queue.
  */
 final class Overload {
 

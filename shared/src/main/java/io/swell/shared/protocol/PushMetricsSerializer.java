@@ -26,7 +26,11 @@ import java.util.Arrays;
  * </pre>
  *
  * Throws {@link NotSerializableException} for damaged messages. The transport logs and drops them, and the sender,
- * which gets no answer, sends another one. See docs/adr/0014-a-format-for-reports.md.
+ * which gets no answer, sends another one.
+ *
+ * <p>As CBOR, a row costs 24 to 52 bytes; here about 7. Differences to the previous report would save 3 more, but make
+ * a lost report dearer, and compressed CBOR is no faster. The serializer's identifier must never change. Unknown
+ * versions are refused, so a new column needs the controllers upgraded first.
  */
 final class PushMetricsSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 

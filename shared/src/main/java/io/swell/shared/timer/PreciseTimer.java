@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A timer as precise as a sleeping thread. The scheduler of an actor system has a resolution of ten milliseconds: with
- * it, the reports of a round would arrive one by one, and each would wake the controller. See
- * docs/adr/0017-reports-come-in-rounds.md.
+ * it, the reports of a round would arrive one by one, and each would wake the controller.
  *
  * <p>Not for use by several threads at once.
  */

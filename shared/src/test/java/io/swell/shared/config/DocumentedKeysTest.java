@@ -67,7 +67,8 @@ final class DocumentedKeysTest {
 
     @Test
     void everyKeySetInAnExampleExists() throws IOException {
-        String examples = String.join("\n", found(HOCON, pages(), 1)).replaceAll("(?m)^akka.*$", "");
+        String examples =
+                String.join("\n", found(HOCON, pages(), 1)).replaceAll("(?m)^akka(\\S* \\{(?s:.*?)^}|.*$)", "");
         Set<String> known = found(Pattern.compile("[a-z-]+"), Files.readString(REFERENCE), 0);
         assertThat(found(ASSIGNED, examples, 1)).hasSizeGreaterThan(10).isSubsetOf(known);
     }

@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configured deployments: those in the file of the controller's node, replaced by those that operators applied. An applied
  * configuration counts until another one is applied, even if files change.
+ *
+ * <p>It replaces the file's deployment completely, and a removal is an entry too. Taking the newer of the two would
+ * compare file times of different nodes; after a merge key by key, nobody could tell what a deployment has without
+ * reading both. Only keys that differ from Swell's defaults are kept, so that new defaults take effect. They are kept
+ * as JSON, since HOCON could include files of the node that reads it.
  */
 public final class AppliedDeployments {
 

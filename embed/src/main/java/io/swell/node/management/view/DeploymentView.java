@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param applied about the applied configuration; null if the configuration comes from a file
  * @param explanation the parts of {@code reason}
  * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
- * @param performance response time and bottleneck; null without requests in the last minute
+ * @param performance response time and bottleneck, as means of the last 20 s; null without requests in the last minute
  * @param fixed whether it has a fixed number of replicas; null in answers of versions before 0.3
  */
 public record DeploymentView(

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes a {@link MetricsReport}; see docs/adr/0014-a-format-for-reports.md. Buffers are little-endian.
+ * Encodes a {@link MetricsReport}. Buffers are little-endian.
  *
  * <pre>
  * process       address as text, uid in 8 bytes
