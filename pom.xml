@@ -25,6 +25,7 @@
     <module>testkit</module>
     <module>page</module>
     <module>integrations/prometheus</module>
+    <module>integrations/http</module>
     <module>integrations/kubernetes</module>
     <module>integrations/postgres</module>
     <module>integrations/redis</module>
@@ -52,6 +53,8 @@
     <hikari.version>6.3.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.1.1</kafka.version>
+    <!-- swell-http also runs with 4.2, as Spring Boot 4 has it. -->
+    <netty.version>4.1.138.Final</netty.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

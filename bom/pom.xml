@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
+        <artifactId>swell-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swell</groupId>
         <artifactId>swell-prometheus</artifactId>
         <version>${project.version}</version>
       </dependency>

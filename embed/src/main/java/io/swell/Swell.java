@@ -16,6 +16,7 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.services.HttpEndpoint;
 import io.swell.node.services.KnownServices;
 import io.swell.node.services.ServiceClient;
 import io.swell.node.workers.QueueWorkers;
@@ -92,6 +93,7 @@ public final class Swell implements Extension, AutoCloseable {
         this.orders = new ScalingOrders(system, parts.controller());
         this.services = new KnownServices(parts.handlers());
         LateTermination.warn(system.settings().config());
+        parts.startHttp(this);
     }
 
     /**
@@ -296,6 +298,11 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public Optional<CompletionStage<URI>> management() {
         return parts.management().map(ManagementEndpoint::url);
+    }
+
+    /** Address at which this process serves the deployments that have {@code http = true}, if {@code swell.http.enabled} is true. */
+    public Optional<URI> http() {
+        return parts.http().map(HttpEndpoint::url);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.swell.controller.pools.NodeProviders;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;
+import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
@@ -79,6 +80,7 @@ public final class NodeMain {
         SwellSettings settings = SwellSettings.fromConfig(config);
         settings.recorder().file().ifPresent(NodeMain::requireRecordable);
         ManagementEndpoint.check(settings.management());
+        HttpEndpoint.check(config);
         if (config.getStringList("akka.cluster.roles").contains(ControllerSingleton.ROLE)) {
             settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
         }

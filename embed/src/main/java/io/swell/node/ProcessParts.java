@@ -14,6 +14,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
+import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleActor;
@@ -31,6 +32,7 @@ import io.swell.node.providers.ProcessPools;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
+import io.swell.node.services.HttpEndpoint;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
@@ -54,6 +56,7 @@ import java.io.File;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +97,7 @@ public final class ProcessParts implements HandleRegistry {
     private final ServiceTally servedForHistory = new ServiceTally();
     private final ServiceTally servedForRecorder = new ServiceTally();
     private final AtomicLong lastHandle = new AtomicLong();
+    private volatile Optional<HttpEndpoint> http = Optional.empty();
     private final Duration leavingLimit;
     private @Nullable CompletionStage<Done> left;
 
@@ -105,6 +109,7 @@ public final class ProcessParts implements HandleRegistry {
     public static ProcessParts start(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
         requireCluster(system);
         ManagementEndpoint.check(settings.management());
+        HttpEndpoint.check(system.settings().config());
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         String phase = CoordinatedShutdown.PhaseServiceRequestsDone();
         Config config = system.settings().config();
@@ -222,6 +227,15 @@ public final class ProcessParts implements HandleRegistry {
         return management;
     }
 
+    /** Starts HTTP for callers if it is enabled. It comes last, since it calls through {@code swell}. */
+    public void startHttp(Swell swell) {
+        http = HttpEndpoint.start(new HttpEndpoint.Node(system, settings, swell, directory));
+    }
+
+    public Optional<HttpEndpoint> http() {
+        return http;
+    }
+
     public HandlerFactories handlers() {
         return handlers;
     }
@@ -283,21 +297,30 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     /**
-     * Leaves the cluster: the program's handles accept no more requests while replicas drain, since requests of this
+     * Leaves the cluster. HTTP callers are answered first, for up to a quarter of the limit. Then
+     * the program's handles accept no more requests while replicas drain, since requests of this
      * process may run on its own replicas. Then the recorder writes the rest, and the pusher tells the controller.
      * Completes when all is done or the limit has passed.
      */
     public CompletionStage<Done> leave(Duration limit) {
         NodeHealth.get(system).leaves();
         QueueWorkers.get(system).leave();
-        return AskPattern.ask(pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
-                .thenCompose(handles -> finish(handles.refs(), limit))
+        long beganNanos = System.nanoTime();
+        return http.map(it -> it.drain(limit.dividedBy(4)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()))
+                .thenCompose(drained ->
+                        AskPattern.ask(pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler()))
+                .thenCompose(handles -> finish(handles.refs(), http.isEmpty() ? limit : rest(limit, beganNanos)))
                 .handle((done, failure) -> Done.getInstance())
                 .thenCompose(done -> finishRecording())
                 .handle((done, failure) -> Done.getInstance())
                 .thenCompose(
                         done -> AskPattern.ask(pusher, MetricsPusherActor.Leave::new, ASK_LIMIT, system.scheduler()))
                 .exceptionally(failure -> Done.getInstance());
+    }
+
+    private static Duration rest(Duration limit, long beganNanos) {
+        return Collections.max(List.of(limit.minusNanos(System.nanoTime() - beganNanos), limit.dividedBy(2)));
     }
 
     private CompletionStage<?> finish(List<ActorRef<HandleCommand>> handles, Duration limit) {

@@ -9,6 +9,7 @@ import io.swell.cli.operate.NodeConnection;
 import io.swell.cli.operate.NotDone;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.remoting.ClusterPort;
+import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
@@ -124,6 +125,7 @@ final class DoctorCommand extends Subcommand {
         } else {
             findings.addAll(setup.findingsOnThisMachine(settings));
             ManagementEndpoint.check(endpoint);
+            HttpEndpoint.check(setup.config());
         }
     }
 

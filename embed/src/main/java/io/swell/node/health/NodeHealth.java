@@ -79,7 +79,7 @@ public final class NodeHealth implements Extension {
     }
 
     /** Why the node cannot do its work now; empty if it can. */
-    Optional<String> whyNotReady() {
+    public Optional<String> whyNotReady() {
         if (isLeaving()) {
             return Optional.of("this node is leaving");
         }

@@ -8,6 +8,7 @@ import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.AskPattern;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
@@ -88,6 +89,11 @@ public final class NodeMetrics implements Extension {
         count(() -> Gauge.builder("swell.up", () -> 1)
                 .description("1 on every node, so that a cluster without a controller is seen.")
                 .register(registries));
+    }
+
+    /** Adds the meters of another module to all registries, present and later ones. */
+    public void bind(MeterBinder meters) {
+        count(() -> meters.bindTo(registries));
     }
 
     /** Refreshes regularly, for registries that can be read at any time. */

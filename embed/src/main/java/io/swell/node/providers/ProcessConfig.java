@@ -44,6 +44,7 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
                         .filter(name -> !name.endsWith(".ClusterBootstrap"))
                         .toList());
         own.put("swell.management.enabled", false);
+        own.put("swell.http.enabled", false);
         own.put("swell.replica-host.pool", pool.name());
         own.put("swell.replica-host.node-id", id);
         Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));

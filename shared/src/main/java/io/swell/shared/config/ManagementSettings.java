@@ -58,6 +58,10 @@ public record ManagementSettings(
 
     /** Its URL on its own machine, if the port is not 0. */
     public URI url() {
+        return url("http", host, port);
+    }
+
+    static URI url(String scheme, String host, int port) {
         String bare = host.replaceAll("[\\[\\]]", "");
         String name =
                 switch (bare) {
@@ -65,7 +69,7 @@ public record ManagementSettings(
                     case "::" -> "::1";
                     default -> bare;
                 };
-        return URI.create("http://" + (name.contains(":") ? "[" + name + "]" : name) + ":" + port);
+        return URI.create(scheme + "://" + (name.contains(":") ? "[" + name + "]" : name) + ":" + port);
     }
 
     /** Reads the content of {@code swell.management}. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * How handles deal with replicas that are lost, fail or are slow.
+ * How calls reach a deployment, and how handles deal with replicas that are lost, fail or are slow.
  *
  * @param idempotent whether a request may run more than once
  * @param retryBudget ({@code retries.budget}) retries and hedges of a process as a share of its calls; 0 for none
@@ -18,13 +18,15 @@ import java.util.OptionalInt;
  *     also sent to a second replica; empty for never
  * @param avoidOutliers whether replicas that do much worse than the others get fewer calls
  * @param batch handles send the requests of a batch to the same replica
+ * @param http whether nodes with {@code swell.http.enabled} serve the deployment
  */
 public record RoutingConfig(
         boolean idempotent,
         @JsonIgnore double retryBudget,
         @JsonIgnore OptionalInt hedgePercentile,
         boolean avoidOutliers,
-        BatchConfig batch) {
+        BatchConfig batch,
+        boolean http) {
 
     /** As in {@code reference.conf}. */
     public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);
@@ -32,7 +34,17 @@ public record RoutingConfig(
     private static final ValueType<Integer> PERCENTILE =
             new ValueType<>("must be a percentile from p50 to p99", 95, RoutingConfig::percentile);
 
-    /** Routing without batches. */
+    /** Routing without HTTP. */
+    public RoutingConfig(
+            boolean idempotent,
+            double retryBudget,
+            OptionalInt hedgePercentile,
+            boolean avoidOutliers,
+            BatchConfig batch) {
+        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, batch, false);
+    }
+
+    /** Routing without batches and HTTP. */
     public RoutingConfig(boolean idempotent, double retryBudget, OptionalInt hedgePercentile, boolean avoidOutliers) {
         this(idempotent, retryBudget, hedgePercentile, avoidOutliers, BatchConfig.DEFAULT);
     }
@@ -51,13 +63,14 @@ public record RoutingConfig(
     static Optional<RoutingConfig> read(ConfigSection deployment) {
         boolean idempotent = deployment.read("idempotent", ValueType.TRUTH);
         boolean avoidOutliers = deployment.read("avoid-outliers", ValueType.TRUTH);
+        boolean http = deployment.read("http", ValueType.TRUTH);
         ConfigSection retries = deployment.section("retries");
         double budget = retries.read("budget", ValueType.SHARE);
         retries.require(budget >= 0 && budget <= 1, "budget", "must be from 0 to 100 %");
         OptionalInt hedge =
                 retries.optional("hedge-after", PERCENTILE).map(OptionalInt::of).orElse(OptionalInt.empty());
         BatchConfig batch = deployment.part(BatchConfig.read(deployment.section("batch")), BatchConfig.DEFAULT);
-        return retries.build(() -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers, batch));
+        return retries.build(() -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers, batch, http));
     }
 
     private static int percentile(ConfigValue value) {

@@ -137,8 +137,9 @@ public record SwellSettings(
             Optional<ReplicaHostSettings> host = readReplicaHost();
             Optional<RecorderSettings> recorder = RecorderSettings.read(swell.section("recorder"));
             Optional<ManagementSettings> management = ManagementSettings.read(swell.section("management"));
-            ClusterSettings.read(
-                    swell.section("cluster")); // only for its problems; nodes read it again when they start
+            // Only for their problems; nodes read these again when they start.
+            ClusterSettings.read(swell.section("cluster"));
+            HttpSettings.read(swell.section("http"));
             List<DeploymentConfig> deployments = readDeployments();
             List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
             List<NodePoolConfig> pools = NodePoolConfig.readAll(swell, problems);

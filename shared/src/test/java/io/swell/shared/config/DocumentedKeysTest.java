@@ -25,9 +25,16 @@ final class DocumentedKeysTest {
     private static final Pattern PATH = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
     private static final Pattern ASSIGNED = Pattern.compile("(?<![\\w.-])([a-z-]+) =");
 
-    /** Attributes of traces and a package, which look like keys. */
+    /** Attributes of traces, a package and files, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
-            "swell.deployment", "swell.job", "swell.replica", "swell.method", "swell.request.id", "management.view");
+            "swell.deployment",
+            "swell.job",
+            "swell.replica",
+            "swell.method",
+            "swell.request.id",
+            "management.view",
+            "tls.crt",
+            "tls.key");
 
     @Test
     void everyKeyIsPrecededByProse() throws IOException {

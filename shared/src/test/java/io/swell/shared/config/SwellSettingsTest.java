@@ -97,15 +97,15 @@ final class SwellSettingsTest {
 
     @Test
     void acceptsSectionsThatOtherModulesDeclare(@TempDir Path module) throws IOException {
-        Files.writeString(module.resolve("reference.conf"), "swell.http { port = 8080 }");
+        Files.writeString(module.resolve("reference.conf"), "swell.mail { port = 8080 }");
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (URLClassLoader with = new URLClassLoader(new URL[] {module.toUri().toURL()}, before)) {
             thread.setContextClassLoader(with);
-            assertThat(Reading.settings("swell.http.port = 80").deployments()).isEmpty();
+            assertThat(Reading.settings("swell.mail.port = 80").deployments()).isEmpty();
         } finally {
             thread.setContextClassLoader(before);
         }
-        assertThat(Reading.problems("swell.http.port = 80")).hasSize(1);
+        assertThat(Reading.problems("swell.mail.port = 80")).hasSize(1);
     }
 }

@@ -8,12 +8,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens and their holders. A file has one token per line, after {@code viewer} or {@code operator} and a name. A name
+ * Tokens and their holders. A file has one token per line, after a role, such as {@code operator}, and a name. A name
  * may have two tokens, so that its holder can change from one to the other.
  */
 public final class AccessTokens {
@@ -37,11 +39,11 @@ public final class AccessTokens {
     /**
      * Reads the lines. Blank ones and those that begin with {@code #} are ignored.
      *
-     * @param key of the configuration that names the source
      * @param source such as a file name, for messages
      * @throws InvalidConfiguration with everything that is wrong, without any token
      */
-    static AccessTokens parse(String text, String key, String source) {
+    static AccessTokens parse(String text, TokenFile.Purpose purpose, String source) {
+        String key = purpose.key;
         List<Entry> entries = new ArrayList<>();
         List<ConfigProblem> problems = new ArrayList<>();
         int number = 0;
@@ -50,7 +52,7 @@ public final class AccessTokens {
             if (line.isBlank() || line.strip().startsWith("#")) {
                 continue;
             }
-            @Nullable String problem = add(entries, line.strip().split("\\s+"));
+            @Nullable String problem = add(entries, purpose.roles, line.strip().split("\\s+"));
             if (problem != null) {
                 problems.add(new ConfigProblem(key, problem, "", source + ":" + number));
             }
@@ -65,10 +67,13 @@ public final class AccessTokens {
     }
 
     /** Adds the token of a line. Returns the problem, or null. */
-    private static @Nullable String add(List<Entry> entries, String[] words) {
-        Optional<Role> role = role(words[0]);
+    private static @Nullable String add(List<Entry> entries, List<Role> roles, String[] words) {
+        Optional<Role> role =
+                roles.stream().filter(it -> word(it).equals(words[0])).findAny();
         if (words.length != 3 || role.isEmpty()) {
-            return "must have lines of viewer or operator, a name, and a token";
+            return "must have lines of "
+                    + roles.stream().map(AccessTokens::word).collect(Collectors.joining(" or "))
+                    + ", a name, and a token";
         }
         if (!NAME.matcher(words[1]).matches()) {
             return "must have names of 1 to 64 letters, digits or -._@";
@@ -88,12 +93,8 @@ public final class AccessTokens {
         return null;
     }
 
-    private static Optional<Role> role(String word) {
-        return switch (word) {
-            case "viewer" -> Optional.of(Role.VIEWER);
-            case "operator" -> Optional.of(Role.OPERATOR);
-            default -> Optional.empty();
-        };
+    private static String word(Role role) {
+        return role.name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether it could be a token. */

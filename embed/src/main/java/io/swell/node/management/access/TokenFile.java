@@ -1,5 +1,6 @@
 package io.swell.node.management.access;
 
+import io.swell.node.management.access.Visitor.Role;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
 import java.io.IOException;
@@ -20,9 +21,25 @@ import org.slf4j.LoggerFactory;
 /** The token file. It is read again while it is used, so that tokens can be changed without a restart. */
 public final class TokenFile {
 
+    /** The port that a file is for. No role is valid at both, so a caller's token never opens the operators' routes. */
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    public enum Purpose {
+        MANAGEMENT("management", Role.VIEWER, Role.OPERATOR),
+        HTTP("http", Role.CALLER);
+
+        final String section;
+        final String key;
+        final List<Role> roles;
+
+        Purpose(String section, Role... roles) {
+            this.section = section;
+            this.key = "swell." + section + ".token-file";
+            this.roles = List.of(roles);
+        }
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
 
-    private static final String KEY = "swell.management.token-file";
     private static final long MOST_BYTES = 64 * 1_024;
     private static final Duration READ_AGAIN = Duration.ofSeconds(1);
 
@@ -33,17 +50,19 @@ public final class TokenFile {
             PosixFilePermission.GROUP_WRITE);
 
     private final Path file;
+    private final Purpose purpose;
     private final LongSupplier nanoTime;
     private String text;
     private AccessTokens tokens;
     private String loggedProblem = "";
     private long readNanos;
 
-    private TokenFile(Path file, LongSupplier nanoTime) {
+    private TokenFile(Path file, Purpose purpose, LongSupplier nanoTime) {
+        this.purpose = purpose;
         this.file = file;
         this.nanoTime = nanoTime;
         this.text = read(file);
-        this.tokens = AccessTokens.parse(text, KEY, file.toString());
+        this.tokens = AccessTokens.parse(text, purpose, file.toString());
         this.readNanos = nanoTime.getAsLong();
     }
 
@@ -52,12 +71,17 @@ public final class TokenFile {
      *
      * @throws InvalidConfiguration if it is missing or malformed, or if others can read it
      */
+    public static TokenFile open(Path file, Purpose purpose) {
+        return new TokenFile(file, purpose, System::nanoTime);
+    }
+
+    /** The same for the operators' endpoint. */
     public static TokenFile open(Path file) {
         return open(file, System::nanoTime);
     }
 
     static TokenFile open(Path file, LongSupplier nanoTime) {
-        return new TokenFile(file, nanoTime);
+        return new TokenFile(file, Purpose.MANAGEMENT, nanoTime);
     }
 
     /** The holder of the token; empty if it is not valid. */
@@ -74,9 +98,9 @@ public final class TokenFile {
         try {
             String latest = read(file);
             if (!latest.equals(text)) {
-                tokens = AccessTokens.parse(latest, KEY, file.toString());
+                tokens = AccessTokens.parse(latest, purpose, file.toString());
                 text = latest;
-                LOG.info("management uses the changed tokens file={}", file);
+                LOG.info("{} uses the changed tokens file={}", purpose.section, file);
             }
             loggedProblem = "";
         } catch (InvalidConfiguration e) {
@@ -88,7 +112,7 @@ public final class TokenFile {
         }
     }
 
-    private static String read(Path file) {
+    private String read(Path file) {
         try {
             if (!Files.isRegularFile(file)) {
                 throw invalid("must be a file that can be read", file.toString());
@@ -104,7 +128,7 @@ public final class TokenFile {
     }
 
     /** The group may read a file that root owns: this is how services get their secrets, also on Kubernetes. */
-    private static void requireOwnersOnly(Path file) throws IOException {
+    private void requireOwnersOnly(Path file) throws IOException {
         if (!Files.getFileStore(file).supportsFileAttributeView("posix")) {
             return;
         }
@@ -120,7 +144,7 @@ public final class TokenFile {
         }
     }
 
-    private static InvalidConfiguration invalid(String rule, String value) {
-        return new InvalidConfiguration(List.of(new ConfigProblem(KEY, rule, value, "")));
+    private InvalidConfiguration invalid(String rule, String value) {
+        return new InvalidConfiguration(List.of(new ConfigProblem(purpose.key, rule, value, "")));
     }
 }

@@ -17,7 +17,9 @@ public record Visitor(Role role, String name) {
         /** May see everything and change nothing. */
         VIEWER,
         /** May also change deployments. */
-        OPERATOR
+        OPERATOR,
+        /** May call deployments at {@code swell.http}, and nothing else. */
+        CALLER
     }
 
     public boolean mayOrder() {

@@ -49,7 +49,8 @@ public final class RoutesPiece {
             int hedgePercentile,
             boolean avoidOutliers,
             int batchSize,
-            long batchWaitNanos) {
+            long batchWaitNanos,
+            boolean http) {
 
         static Trailer of(RoutingConfig routing) {
             return new Trailer(
@@ -58,7 +59,8 @@ public final class RoutesPiece {
                     routing.hedgePercentile().orElse(0),
                     routing.avoidOutliers(),
                     routing.batch().maxSize().orElse(0),
-                    routing.batch().maxWait().toNanos());
+                    routing.batch().maxWait().toNanos(),
+                    routing.http());
         }
 
         RoutingConfig routing() {
@@ -69,7 +71,8 @@ public final class RoutesPiece {
                     avoidOutliers,
                     batchSize == 0
                             ? BatchConfig.DEFAULT
-                            : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)));
+                            : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)),
+                    http);
         }
     }
 

@@ -1,0 +1,407 @@
+package io.swell.http;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import io.swell.shared.config.HttpSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's connection: takes one request at a time, writes its response, and ends when the client is too slow. It goes on reading
+ * while a call waits, since that is how a closed connection is noticed. Unless noted, its methods run on the channel's thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Netty returns a future from every operation
+final class Connection extends ChannelInboundHandlerAdapter implements Executor {
+
+    private enum Phase {
+        IDLE,
+        RECEIVING,
+        /** The call has its own timeout. */
+        CALLING,
+        SENDING,
+        STREAMING,
+        /** The last response is sent. Closing while the client still sends would reset the connection, and lose the response. */
+        CLOSING
+    }
+
+    static final int LONGEST_LINE = 4 * 1_024;
+    static final int LONGEST_HEADERS = 16 * 1_024;
+
+    /** Longer responses are written piece by piece, so that their progress is seen and they are not copied as a whole. */
+    private static final int PIECE_BYTES = 64 * 1_024;
+
+    private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 1_024;
+    private static final long CHECK_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long LINGER_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final SocketChannel channel;
+    private final Connections all;
+    private final Exchange.Shared shared;
+    private final long clientTimeout;
+    private final long idleTimeout;
+
+    /** Parts of requests that were sent before the present one was answered. Nothing more is read meanwhile. */
+    private final Deque<HttpObject> pipelined = new ArrayDeque<>(0);
+
+    private volatile Phase phase = Phase.IDLE;
+
+    /** When the connection was opened, its last response was sent, or its present request began. */
+    private volatile long waitingSince = System.nanoTime();
+
+    private long deadline;
+    private long lastWritten;
+    private int unfinishedWrites;
+    private @Nullable Exchange exchange;
+    private @Nullable Future<?> checks;
+    private boolean isRequestComplete;
+    private boolean isLast;
+    private boolean isResuming;
+
+    private Connection(SocketChannel channel, HttpSettings settings, Connections all, Exchange.Shared shared) {
+        this.channel = channel;
+        this.all = all;
+        this.shared = shared;
+        this.clientTimeout = settings.clientTimeout().toNanos();
+        this.idleTimeout = settings.idleTimeout().toNanos();
+        this.deadline = waitingSince + clientTimeout;
+    }
+
+    /** Serves a new channel. */
+    static void open(SocketChannel channel, HttpSettings settings, Connections all, Exchange.Shared shared) {
+        Connection connection = new Connection(channel, settings, all, shared);
+        ChannelInboundHandlerAdapter pace = new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object bytes) {
+                if (connection.isLast) {
+                    ReferenceCountUtil.release(bytes);
+                } else {
+                    connection.arrived(((ByteBuf) bytes).readableBytes());
+                    context.fireChannelRead(bytes);
+                }
+            }
+        };
+        channel.pipeline().addLast(pace, new HttpServerCodec(LONGEST_LINE, LONGEST_HEADERS, PIECE_BYTES), connection);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        checks = channel.eventLoop().scheduleWithFixedDelay(this::check, CHECK_NANOS, CHECK_NANOS, NANOSECONDS);
+        if (!all.add(this, System.nanoTime())) {
+            refuse(Problem.refusal(
+                    503, "this node has " + all.most() + " connections already (swell.http.max-connections)"));
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        all.remove(this);
+        isLast = true;
+        if (checks != null) {
+            checks.cancel(false);
+        }
+        if (exchange != null) {
+            exchange.abandon();
+        }
+        pipelined.forEach(ReferenceCountUtil::release);
+        pipelined.clear();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof IOException || cause instanceof DecoderException) {
+            Server.LOG.debug("A connection broke client={}", channel.remoteAddress(), cause);
+        } else {
+            Server.LOG.error("A connection failed unexpectedly client={}", channel.remoteAddress(), cause);
+        }
+        channel.close();
+    }
+
+    // Requests
+
+    private void arrived(int bytes) {
+        if (phase == Phase.IDLE) {
+            waitingSince = System.nanoTime();
+            enter(Phase.RECEIVING);
+        } else if (phase == Phase.RECEIVING) {
+            progressed(bytes);
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        HttpObject part = (HttpObject) message;
+        if (isLast) {
+            ReferenceCountUtil.release(part);
+        } else if (exchange != null && isRequestComplete) {
+            pipelined.add(part);
+            channel.config().setAutoRead(false);
+        } else {
+            take(part);
+        }
+    }
+
+    private void take(HttpObject part) {
+        try {
+            if (part instanceof HttpRequest head) {
+                if (phase == Phase.IDLE) {
+                    enter(Phase.RECEIVING);
+                }
+                isRequestComplete = false;
+                exchange = new Exchange(this, head, shared);
+            }
+            Exchange current = exchange;
+            if (current == null) {
+                return;
+            }
+            if (part.decoderResult().isFailure()) {
+                current.malformed(part.decoderResult().cause());
+            } else if (part instanceof HttpRequest) {
+                current.begin();
+            } else if (part instanceof HttpContent content) {
+                current.add(content.content());
+                if (part instanceof LastHttpContent && !isLast) {
+                    isRequestComplete = true;
+                    phase = Phase.CALLING;
+                    current.answer();
+                }
+            }
+        } catch (RuntimeException e) {
+            refuse(Problem.of(e));
+        } finally {
+            ReferenceCountUtil.release(part);
+        }
+    }
+
+    private void refuse(Problem problem) {
+        if (exchange == null) {
+            isRequestComplete = false;
+            exchange = new Exchange(this, new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/"), shared);
+        }
+        exchange.fail(problem);
+    }
+
+    // Responses
+
+    void sendContinue() {
+        channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+
+    /** Whether there is memory for this body of a response. If so, it must be sent. */
+    boolean reserve(byte[] body) {
+        return body.length <= PIECE_BYTES || shared.memory().takeForResponse(body.length);
+    }
+
+    void send(HttpRequest request, HttpResponse head, byte[] body) {
+        HttpUtil.setContentLength(head, body.length);
+        beginResponse(request, head, Phase.SENDING);
+        if (body.length > PIECE_BYTES) {
+            channel.write(head);
+            sendFrom(body, 0);
+        } else {
+            end(new DefaultFullHttpResponse(
+                    head.protocolVersion(),
+                    head.status(),
+                    Unpooled.wrappedBuffer(body),
+                    head.headers(),
+                    EmptyHttpHeaders.INSTANCE));
+        }
+    }
+
+    private void sendFrom(byte[] body, int offset) {
+        int length = Math.min(PIECE_BYTES, body.length - offset);
+        write(Unpooled.wrappedBuffer(body, offset, length)).addListener(written -> {
+            if (written.isSuccess() && offset + length < body.length) {
+                sendFrom(body, offset + length);
+            } else {
+                shared.memory().releaseResponse(body.length);
+                end(LastHttpContent.EMPTY_LAST_CONTENT);
+            }
+        });
+    }
+
+    /** Sends the head of a response of unknown length. HTTP/1.0, which nginx speaks to its servers, ends it with the connection. */
+    void beginStream(HttpRequest request, HttpResponse head) {
+        boolean hasChunks = request.protocolVersion().isKeepAliveDefault();
+        HttpUtil.setTransferEncodingChunked(head, hasChunks);
+        isLast |= !hasChunks;
+        beginResponse(request, head, Phase.STREAMING);
+        channel.writeAndFlush(head);
+    }
+
+    private void beginResponse(HttpRequest request, HttpResponse head, Phase next) {
+        isLast |= !isRequestComplete || !HttpUtil.isKeepAlive(request) || all.isDraining();
+        if (isLast) {
+            HttpUtil.setKeepAlive(head, false);
+            channel.config().setAutoRead(true);
+        } else {
+            HttpUtil.setKeepAlive(head.headers(), request.protocolVersion(), true);
+        }
+        enter(next);
+    }
+
+    /** Sends a piece of a body. A failure closes the connection. */
+    ChannelFuture write(ByteBuf piece) {
+        int bytes = piece.readableBytes();
+        if (unfinishedWrites++ == 0 && phase == Phase.STREAMING) {
+            enter(phase); // the time until here was the handler's
+        }
+        return channel.writeAndFlush(new DefaultHttpContent(piece)).addListener(written -> {
+            unfinishedWrites--;
+            lastWritten = System.nanoTime();
+            progressed(bytes);
+            if (!written.isSuccess()) {
+                channel.close();
+            }
+        });
+    }
+
+    /** Sends the end of a response, and then takes the next request. */
+    void end(LastHttpContent last) {
+        enter(Phase.SENDING);
+        channel.writeAndFlush(last).addListener(written -> {
+            exchange = null;
+            waitingSince = System.nanoTime();
+            if (!written.isSuccess() || (isLast && isRequestComplete && pipelined.isEmpty())) {
+                channel.close();
+            } else if (isLast) {
+                phase = Phase.CLOSING;
+                deadline = waitingSince + LINGER_NANOS;
+                channel.shutdownOutput();
+            } else {
+                phase = Phase.IDLE;
+                deadline = waitingSince + idleTimeout;
+                resume();
+            }
+        });
+    }
+
+    /** Ends the connection without ending the response, so that the client sees that it is incomplete. */
+    void abort() {
+        channel.close();
+    }
+
+    private void resume() {
+        if (pipelined.isEmpty() || isResuming) {
+            return;
+        }
+        isResuming = true; // a request that is answered at once must not start the next one from within
+        while (!pipelined.isEmpty() && !isLast && (exchange == null || !isRequestComplete)) {
+            take(pipelined.remove());
+        }
+        isResuming = false;
+        channel.config().setAutoRead(pipelined.isEmpty() || isLast);
+    }
+
+    // Time limits
+
+    private void enter(Phase next) {
+        phase = next;
+        lastWritten = System.nanoTime();
+        deadline = lastWritten + clientTimeout;
+    }
+
+    /** Each byte earns time, but a client cannot save up more than the timeout. */
+    private void progressed(int bytes) {
+        long now = System.nanoTime();
+        deadline = now + Math.min(clientTimeout, deadline - now + bytes * NANOS_PER_BYTE);
+    }
+
+    private void check() {
+        long now = System.nanoTime();
+        boolean isLate = now - deadline >= 0;
+        switch (phase) {
+            case IDLE -> {
+                if (isLate || (all.isDraining() && now - waitingSince >= Connections.IN_USE_NANOS)) {
+                    channel.close();
+                }
+            }
+            case RECEIVING -> {
+                if (isLate) {
+                    refuse(Problem.refusal(408, "the request arrived too slowly (swell.http.client-timeout)"));
+                }
+            }
+            case CALLING -> {}
+            case SENDING, STREAMING -> {
+                boolean isInTheWay = now - lastWritten >= Connections.IN_USE_NANOS
+                        && phase == Phase.SENDING
+                        && shared.memory().isShortForResponses();
+                if (phase == Phase.STREAMING && unfinishedWrites == 0 && exchange != null) {
+                    exchange.streamWaits(now - lastWritten);
+                } else if (isLate || isInTheWay) {
+                    channel.close();
+                }
+            }
+            case CLOSING -> {
+                if (isLate) {
+                    channel.close();
+                }
+            }
+        }
+    }
+
+    // From any thread
+
+    /** Runs a task on the channel's thread, unless the server has ended. */
+    @Override
+    public void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException ended) {
+            // the connection is closed, and its call cancelled
+        }
+    }
+
+    void checkSoon() {
+        execute(this::check);
+    }
+
+    boolean isStreaming() {
+        return phase == Phase.STREAMING;
+    }
+
+    /** For how long the client has not completed a request, in nanoseconds; 0 while it waits for a response. */
+    long waitedForRequest(long now) {
+        Phase present = phase;
+        return present == Phase.IDLE || present == Phase.RECEIVING || present == Phase.CLOSING ? now - waitingSince : 0;
+    }
+
+    /** Makes room for another connection. A call that has begun meanwhile is still answered. */
+    void evict() {
+        execute(() -> {
+            if (phase == Phase.RECEIVING) {
+                refuse(Problem.refusal(408, "the request arrived too slowly for a node at swell.http.max-connections"));
+            } else if (phase == Phase.IDLE || phase == Phase.CLOSING) {
+                channel.close();
+            }
+            isLast = true;
+        });
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Internal. HTTP for callers; docs/http.md describes it. {@code Server} listens, a {@code Connection} takes one request after the
+ * other and keeps the time limits, and an {@code Exchange} turns one request into a call and its reply into a response.
+ *
+ * <p>The server is Netty. Akka HTTP does not tell a handler that its client has gone (akka-http issues 1718 and 2244), and its
+ * connections share threads with the operators' endpoint. Only what Netty 4.1 and 4.2 both have is used.
+ */
+@NullMarked
+package io.swell.http;
+
+import org.jspecify.annotations.NullMarked;
