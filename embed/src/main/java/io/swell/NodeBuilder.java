@@ -56,6 +56,7 @@ public final class NodeBuilder {
     private final Config config;
     private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> handlers = new LinkedHashMap<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
+    private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
     NodeBuilder(ActorSystem<?> system) {
@@ -134,6 +135,12 @@ public final class NodeBuilder {
         return this;
     }
 
+    /** Lets the program's actor system end as one that Swell has made: with {@link Swell#close}, or if {@link #start} fails. */
+    public NodeBuilder endSystemWithNode() {
+        endsGivenSystem = true;
+        return this;
+    }
+
     /**
      * Starts Swell. A node on a loopback address that has no seed nodes forms a cluster of its own, if Swell makes its actor system
      * or the configuration includes {@code swell-node.conf}; others join by {@code akka.cluster.seed-nodes}, by discovery, or when
@@ -150,12 +157,17 @@ public final class NodeBuilder {
      */
     public Swell start() {
         startCalled = true;
-        return given.map(this::startInProgramsSystem).orElseGet(this::startInOwnSystem);
+        if (given.isEmpty()) {
+            requireDeployments();
+            return startInOwnSystem(NodeMain.createSystem(Joining.systemName(config), config));
+        }
+        ActorSystem<?> system = given.get();
+        Swell.requireNotStarted(system);
+        Swell.awaitStart(system, false);
+        return endsGivenSystem ? startInOwnSystem(system) : startInProgramsSystem(system);
     }
 
-    private Swell startInOwnSystem() {
-        requireDeployments();
-        ActorSystem<Void> system = NodeMain.createSystem(Joining.systemName(config), config);
+    private Swell startInOwnSystem(ActorSystem<?> system) {
         try {
             Swell swell = startIn(system);
             swell.ownSystem();
@@ -168,11 +180,7 @@ public final class NodeBuilder {
     }
 
     private Swell startInProgramsSystem(ActorSystem<?> system) {
-        Swell.requireNotStarted(system);
-        Swell.awaitStart(system, false);
         try {
-            Joining.requireSeedsNamed(system.name(), config);
-            requireDeployments();
             return startIn(system);
         } catch (RuntimeException e) {
             endProcess(system);
@@ -181,6 +189,10 @@ public final class NodeBuilder {
     }
 
     private Swell startIn(ActorSystem<?> system) {
+        if (given.isPresent()) {
+            Joining.requireSeedsNamed(system.name(), config);
+            requireDeployments();
+        }
         Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
         handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
         for (RequestHandlerFactory factory : factories.values()) {

@@ -12,9 +12,11 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.Libraries;
 import io.swell.node.ProcessParts;
+import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
+import io.swell.node.providers.ProcessPools;
 import io.swell.node.remoting.LateTermination;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.services.KnownServices;
@@ -112,6 +114,14 @@ public final class Swell implements Extension, AutoCloseable {
     /** Starts Swell in this system with handlers created by the program. The first call of {@link #get} starts it without them. */
     public static NodeBuilder node(ActorSystem<?> system) {
         return new NodeBuilder(system);
+    }
+
+    /**
+     * Whether a node pool with the provider {@code processes} has started this JVM. It then shares its machine with the same
+     * program, so it must open no fixed port.
+     */
+    public static boolean isPoolProcess() {
+        return ProcessPools.isPoolProcess();
     }
 
     /** @throws IllegalStateException if Swell runs in this system */
@@ -283,6 +293,12 @@ public final class Swell implements Extension, AutoCloseable {
         return new ControllerClient(system, controller(), timeout).status(Integer.MAX_VALUE);
     }
 
+    /** Whether this node works and is ready, as {@code /alive} and {@code /ready} of its endpoint say. It asks no other node. */
+    public NodeCondition condition() {
+        NodeHealth health = NodeHealth.get(system);
+        return new NodeCondition(health.whyNotAlive(), health.whyNotReady());
+    }
+
     /** Scales, pauses and resumes deployments in place of their policies. */
     public ScalingOrders orders() {
         return orders;
@@ -333,7 +349,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     /**
      * Ends this node, and waits until its calls have ended and its replicas have drained; so a replica must not call it. The actor
-     * system ends too if {@link #node()} has made it. The JVM goes on.
+     * system ends too if {@link #node()} has made it, or after {@link NodeBuilder#endSystemWithNode}. The JVM goes on.
      */
     @Override
     public void close() {

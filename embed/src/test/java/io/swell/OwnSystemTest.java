@@ -10,9 +10,14 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.node.Joining;
 import io.swell.node.NodeMain;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
 import io.swell.shared.config.InvalidConfiguration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +76,40 @@ class OwnSystemTest {
             system.terminate();
             terminated.get(60, SECONDS);
         }
+    }
+
+    @Test
+    void aFactoryGetsItsHandlerBackAfterItHasStopped() {
+        RequestHandlerFactory factory = new RequestHandlerFactory() {
+            @Override
+            public RequestHandler<String, String> create(ReplicaContext replica) {
+                return new RequestHandler<>() {
+                    @Override
+                    public CompletionStage<String> handle(String name, RequestContext request) {
+                        return CompletableFuture.completedFuture(name);
+                    }
+
+                    @Override
+                    public CompletionStage<Void> stop() {
+                        events.add("stopped");
+                        throw new IllegalStateException("a failing stop is followed by close too");
+                    }
+                };
+            }
+
+            @Override
+            public void close(RequestHandler<?, ?> handler) {
+                events.add("closed");
+            }
+        };
+        try (Swell swell = Swell.node(CONFIG).handler("greeter", factory).start()) {
+            swell.handle("greeter", String.class, String.class)
+                    .call("Ada")
+                    .toCompletableFuture()
+                    .join();
+        }
+
+        assertThat(events).containsExactly("stopped", "closed");
     }
 
     @Test

@@ -24,6 +24,9 @@ public interface QueueWorker<J> {
     @FunctionalInterface
     interface Factory {
         QueueWorker<?> create(ReplicaContext replica) throws Exception;
+
+        /** Called once for each instance, after its {@link QueueWorker#stop}: for a factory that takes them from a container. */
+        default void close(QueueWorker<?> worker) throws Exception {}
     }
 
     /** Does one job, and may block. It is interrupted at its timeout, if it loses its lease, or if its node ends first. */

@@ -8,4 +8,10 @@ package io.swell.replica;
 public interface RequestHandlerFactory {
 
     RequestHandler<?, ?> create(ReplicaContext context) throws Exception;
+
+    /**
+     * Called once for each handler, after its {@link RequestHandler#stop}: for a factory that takes its handlers from a container.
+     * Only a factory that is registered in code is called.
+     */
+    default void close(RequestHandler<?, ?> handler) throws Exception {}
 }

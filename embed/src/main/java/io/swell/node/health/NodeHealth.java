@@ -71,7 +71,7 @@ public final class NodeHealth implements Extension {
     }
 
     /** Why the node must be restarted; empty if it works. */
-    Optional<String> whyNotAlive() {
+    public Optional<String> whyNotAlive() {
         String missing = ended;
         return missing.isEmpty() || isLeaving()
                 ? Optional.empty()

@@ -45,6 +45,10 @@ final class ParentWatch {
         thread.start();
     }
 
+    static boolean isStarted() {
+        return isStarted;
+    }
+
     /** Called when Swell starts. Does nothing in a process that no provider has started. */
     static void attach(ActorSystem<?> system) {
         if (isStarted) {

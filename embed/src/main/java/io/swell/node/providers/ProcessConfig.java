@@ -17,10 +17,11 @@ import java.util.Map;
  *
  * @param system name of the actor system
  * @param mainClass empty for a node that runs only configured handlers
+ * @param arguments of its main method
  * @param whole the configuration of the node that starts it, with {@code own} in it
  * @param own the settings that differ from that node's
  */
-record ProcessConfig(String system, String mainClass, Config whole, Config own) {
+record ProcessConfig(String system, String mainClass, List<String> arguments, Config whole, Config own) {
 
     private static final String RESOURCES = "swell.replica-host.resources";
 
@@ -37,6 +38,7 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
         own.put("akka.remote.artery.canonical.port", 0);
         own.put("akka.remote.artery.bind.port", "");
         own.put("akka.coordinated-shutdown.exit-jvm", "on");
+        own.put("akka.jvm-shutdown-hooks", "on");
         own.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", "on");
         own.put(
                 "akka.extensions",
@@ -64,8 +66,17 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
 
     /** As one line. */
     String render() {
-        ConfigObject all = ConfigValueFactory.fromMap(
-                Map.of("system", system, "main-class", mainClass, "whole", whole.root(), "own", own.root()));
+        ConfigObject all = ConfigValueFactory.fromMap(Map.of(
+                "system",
+                system,
+                "main-class",
+                mainClass,
+                "arguments",
+                arguments,
+                "whole",
+                whole.root(),
+                "own",
+                own.root()));
         return all.render(ConfigRenderOptions.concise());
     }
 
@@ -73,6 +84,10 @@ record ProcessConfig(String system, String mainClass, Config whole, Config own) 
         Config all = ConfigFactory.parseString(
                 line, ConfigParseOptions.defaults().setOriginDescription("the node that started this one"));
         return new ProcessConfig(
-                all.getString("system"), all.getString("main-class"), all.getConfig("whole"), all.getConfig("own"));
+                all.getString("system"),
+                all.getString("main-class"),
+                all.getStringList("arguments"),
+                all.getConfig("whole"),
+                all.getConfig("own"));
     }
 }

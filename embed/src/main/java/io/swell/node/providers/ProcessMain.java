@@ -11,6 +11,7 @@ import io.swell.shared.input.Failures;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +67,20 @@ public final class ProcessMain {
         if (config.mainClass().isEmpty()) {
             Swell.get(ActorSystem.create(Behaviors.empty(), config.system(), ConfigFactory.load()));
         } else {
-            Class.forName(config.mainClass(), true, Thread.currentThread().getContextClassLoader())
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) new String[0]);
+            Class<?> program = Class.forName(
+                    config.mainClass(), true, Thread.currentThread().getContextClassLoader());
+            Method main = mainOf(program);
+            main.setAccessible(true);
+            main.invoke(null, (Object) config.arguments().toArray(String[]::new));
+        }
+    }
+
+    /** From Java 25 on, a main method need not be public. */
+    private static Method mainOf(Class<?> program) throws NoSuchMethodException {
+        try {
+            return program.getMethod("main", String[].class);
+        } catch (NoSuchMethodException e) {
+            return program.getDeclaredMethod("main", String[].class);
         }
     }
 

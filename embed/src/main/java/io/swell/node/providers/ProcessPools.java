@@ -39,6 +39,11 @@ public final class ProcessPools implements Extension {
         return member.getRoles().stream().anyMatch(role -> role.startsWith(ROLE_PREFIX));
     }
 
+    /** Whether the provider has started this JVM. */
+    public static boolean isPoolProcess() {
+        return ParentWatch.isStarted();
+    }
+
     static Set<DeploymentId> registeredIn(ActorSystem<?> system) {
         return system.registerExtension(ID).registered;
     }

@@ -47,7 +47,7 @@ public final class ProcessesProvider implements NodeProvider {
     private static final Set<MemberStatus> LEAVING =
             Set.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
 
-    private record Settings(Optional<String> mainClass, List<String> javaOptions) {}
+    private record Settings(Optional<String> mainClass, List<String> arguments, List<String> javaOptions) {}
 
     private record Crash(String cause, long listedUntilNanos) {}
 
@@ -70,6 +70,7 @@ public final class ProcessesProvider implements NodeProvider {
                 pool,
                 section -> new Settings(
                         section.optional("main-class", ValueType.TEXT),
+                        section.read("arguments", ProviderSection.WORDS),
                         section.read("java-options", ProviderSection.WORDS)));
     }
 
@@ -152,7 +153,11 @@ public final class ProcessesProvider implements NodeProvider {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
             Config own = ProcessConfig.differences(parent, pool, id, seeds());
             ProcessConfig config = new ProcessConfig(
-                    system().name(), settings.mainClass().orElse(""), ProcessConfig.merge(parent, own), own);
+                    system().name(),
+                    settings.mainClass().orElse(""),
+                    settings.arguments(),
+                    ProcessConfig.merge(parent, own),
+                    own);
             children.put(id, ChildProcess.start(java, config));
         }
     }

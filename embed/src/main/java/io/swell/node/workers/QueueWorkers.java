@@ -10,6 +10,8 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import io.swell.handle.reports.MetricsPusherActor;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
@@ -87,10 +89,20 @@ public final class QueueWorkers implements Extension {
     /** Registers a worker, and returns the factory for its replicas. */
     public RequestHandlerFactory worker(DeploymentId deployment, QueueWorker.Factory factory) {
         JobMeter meter = register(deployment, new WorkerBacklog(deployment, factory, system), Optional.empty());
-        return replica -> new WorkerHandler(
-                requireNonNull(factory.create(replica), "null was created instead of a worker"),
-                meter,
-                jobs -> track(deployment, jobs));
+        return new RequestHandlerFactory() {
+            @Override
+            public RequestHandler<?, ?> create(ReplicaContext replica) throws Exception {
+                return new WorkerHandler(
+                        requireNonNull(factory.create(replica), "null was created instead of a worker"),
+                        meter,
+                        jobs -> track(deployment, jobs));
+            }
+
+            @Override
+            public void close(RequestHandler<?, ?> handler) throws Exception {
+                factory.close(((WorkerHandler) handler).worker());
+            }
+        };
     }
 
     /** Registers a scale target. */

@@ -12,6 +12,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.running.UserCalls;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +64,17 @@ final class WorkerBacklog implements BacklogSource {
     @Override
     public void close() {
         if (worker != null) {
-            UserCalls.logFailure(UserCalls.call(worker::stop), "stop", id);
+            QueueWorker<?> ending = worker;
             worker = null;
+            UserCalls.logFailure(UserCalls.call(ending::stop), "stop", id).thenRun(() -> returnToFactory(ending));
         }
+    }
+
+    private void returnToFactory(QueueWorker<?> stopped) {
+        CompletionStage<Void> closed = UserCalls.call(() -> {
+            factory.close(stopped);
+            return CompletableFuture.completedFuture(null);
+        });
+        UserCalls.logFailure(closed, "close", id);
     }
 }

@@ -27,6 +27,10 @@ final class WorkerHandler implements RequestHandler<Object, Object>, Work.Source
         this.whenStarted = whenStarted;
     }
 
+    QueueWorker<?> worker() {
+        return worker;
+    }
+
     @Override
     public Work work(Work.Site site) {
         jobs = new Jobs<>(worker, site, meter);

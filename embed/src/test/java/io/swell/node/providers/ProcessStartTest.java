@@ -27,7 +27,7 @@ class ProcessStartTest {
         Config own = ProcessConfig.differences(
                 parent, SwellSettings.fromConfig(parent).nodePools().get(0), "general-1", List.of("seed"));
 
-        String line = new ProcessConfig("acme", "", ProcessConfig.merge(parent, own), own).render();
+        String line = new ProcessConfig("acme", "", List.of(), ProcessConfig.merge(parent, own), own).render();
         Config child = ProcessConfig.parse(line).whole();
 
         assertThat(line).hasLineCount(1);

@@ -8,6 +8,7 @@ import io.swell.replica.Reconfigurable;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
@@ -44,6 +45,7 @@ final class GuardedHandler {
 
     private final ActorRef<?> replica;
     private final RequestHandler<Object, Object> handler;
+    private final Optional<RequestHandlerFactory> factory;
     private final CallingThread thread;
     private final JsonCalls jsonCalls;
     private final Consumer<Config> reconfigured;
@@ -55,11 +57,13 @@ final class GuardedHandler {
     GuardedHandler(
             ActorRef<?> replica,
             RequestHandler<?, ?> handler,
+            Optional<RequestHandlerFactory> factory,
             CallingThread thread,
             JsonCalls jsonCalls,
             Consumer<Config> reconfigured) {
         this.replica = replica;
         this.handler = (RequestHandler<Object, Object>) handler;
+        this.factory = factory;
         this.thread = thread;
         this.jsonCalls = jsonCalls;
         this.system = jsonCalls.system();
@@ -70,9 +74,12 @@ final class GuardedHandler {
     static GuardedHandler create(
             String name, HandlerFactories factories, SpawningContext context, ActorRef<?> replica, CallingThread thread)
             throws Exception {
+        Optional<RequestHandlerFactory> registered =
+                factories.registered(context.replica().deployment());
         return new GuardedHandler(
                 replica,
                 thread.call(() -> CurrentReplica.call(replica, () -> factories.create(name, context))),
+                registered,
                 thread,
                 new JsonCalls(
                         context.system(),
@@ -179,7 +186,19 @@ final class GuardedHandler {
             return CompletableFuture.completedFuture(NOTHING);
         }
         stopCalled = true;
-        return guard("stop", handler::stop);
+        return guard("stop", handler::stop).thenApply(this::close);
+    }
+
+    /** A failure of the handler's own {@code stop} comes first. */
+    private Outcome close(Outcome stopped) {
+        try {
+            if (factory.isPresent()) {
+                factory.get().close(handler);
+            }
+            return stopped;
+        } catch (Throwable e) {
+            return stopped.failure() == null ? new Outcome(null, e) : stopped;
+        }
     }
 
     /**

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -144,6 +145,7 @@ final class BehaviorHandlerTest {
         CompletableFuture<Thread> taken = new GuardedHandler(
                         replica,
                         asking,
+                        Optional.empty(),
                         new CallingThread(),
                         new JsonCalls(fixture.kit.system(), handler -> {
                             throw new UnsupportedOperationException();
