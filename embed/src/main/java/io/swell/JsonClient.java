@@ -8,9 +8,11 @@ import io.swell.node.services.JsonStream;
 import io.swell.service.ServiceDescription;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.PayloadJson;
+import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.transport.StreamReader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
  * Calls a service or a handler with JSON. The replica converts it by the declared types, so this process needs none of their
  * classes. Calls fail and are cancelled as those of a {@link DeploymentHandle}. Thread-safe.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class JsonClient implements AutoCloseable {
 
     /** What a replica answered. */
@@ -86,11 +89,14 @@ public final class JsonClient implements AutoCloseable {
     private final DeploymentHandle<Object, Object> handle;
     private final ActorSystem<?> system;
     private final JsonRoutes routes;
+    private final Supplier<Optional<JsonDescription>> ownSchemas;
 
     JsonClient(
             DeploymentHandle<Object, Object> handle,
             ActorSystem<?> system,
-            Supplier<Optional<ServiceDescription<?>>> description) {
+            Supplier<Optional<ServiceDescription<?>>> description,
+            Supplier<Optional<JsonDescription>> ownSchemas) {
+        this.ownSchemas = ownSchemas;
         this.handle = handle;
         this.system = system;
         this.routes = new JsonRoutes(description, PayloadJson.get(system));
@@ -141,6 +147,22 @@ public final class JsonClient implements AutoCloseable {
             return new UnknownMethod(reply.refusal());
         }
         return reply.refusal().isEmpty() ? new Returned(reply.json()) : new Refused(reply.refusal());
+    }
+
+    /**
+     * The schemas of requests and responses. If this process lacks the types, it calls a replica, which may have to start.
+     *
+     * @return empty if the handler declares no types
+     * @hidden
+     */
+    public CompletionStage<Optional<JsonDescription>> schemas(Duration timeout) {
+        Optional<JsonDescription> own = ownSchemas.get();
+        return own.isPresent()
+                ? CompletableFuture.completedFuture(own)
+                : handle.call(CallOptions.idempotent().withTimeout(timeout), JsonCall.DESCRIPTION)
+                        .thenApply(response -> response instanceof JsonCall.Reply reply
+                                ? JsonDescription.in(reply)
+                                : Optional.empty());
     }
 
     /** Accepts no more calls. Those under way are answered. */

@@ -34,6 +34,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.PayloadJson;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;
@@ -237,7 +238,10 @@ public final class Swell implements Extension, AutoCloseable {
         DeploymentId id = new DeploymentId(deployment);
         String handlerClass = handlerClassOf(id);
         return new JsonClient(
-                handle(deployment, Object.class, Object.class), system, () -> services.of(id, handlerClass));
+                handle(deployment, Object.class, Object.class),
+                system,
+                () -> services.of(id, handlerClass),
+                () -> services.inJson(id, handlerClass, PayloadJson.get(system)));
     }
 
     /**

@@ -3,7 +3,10 @@ package io.swell.node.services;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.service.ServiceDescription;
 import io.swell.service.running.ServiceHandlers;
+import io.swell.service.running.ServiceSchemas;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.payload.PayloadJson;
+import io.swell.shared.protocol.service.JsonDescription;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +38,13 @@ public final class KnownServices {
                 .or(() -> Optional.ofNullable(ofClients.get(deployment)))
                 .or(() -> ofClasses.computeIfAbsent(
                         handlerClass, name -> factories.adapted(name).flatMap(KnownServices::descriptionOf)));
+    }
+
+    /** The JSON of a service or a handler, if this process has its types. */
+    public Optional<JsonDescription> inJson(DeploymentId deployment, String handlerClass, PayloadJson json) {
+        return of(deployment, handlerClass)
+                .map(service -> ServiceSchemas.of(service.methods(), json))
+                .or(() -> factories.declaredTypes(deployment, handlerClass).map(types -> types.describe(json)));
     }
 
     private static Optional<ServiceDescription<?>> descriptionOf(Object factory) {

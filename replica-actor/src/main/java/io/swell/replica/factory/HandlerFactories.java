@@ -124,6 +124,14 @@ public final class HandlerFactories {
         return !found.isEmpty();
     }
 
+    /** The types that the deployment's handler class or factory class declares, if this process has it. Creates no handler. */
+    public Optional<HandlerTypes> declaredTypes(DeploymentId deployment, String handlerClass) {
+        return factoryClass(deployment, handlerClass)
+                .flatMap(type -> RequestHandler.class.isAssignableFrom(type)
+                        ? HandlerTypes.of(type)
+                        : HandlerTypes.ofFactory(type));
+    }
+
     /** The types that the handler declares, or else its factory, or else all its handles in this process. */
     public Optional<HandlerTypes> typesOf(DeploymentId deployment, String handlerClass, RequestHandler<?, ?> handler) {
         Set<HandlerTypes> ofHandles = typesOfHandles.getOrDefault(deployment, Set.of());

@@ -4,9 +4,13 @@ import akka.stream.javadsl.Source;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.payload.GenericTypes;
+import io.swell.shared.protocol.payload.JsonSchemas;
+import io.swell.shared.protocol.payload.PayloadJson;
+import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.transport.OutgoingStream;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 
@@ -33,6 +37,13 @@ public record HandlerTypes(Type request, Type response) {
         Class<?> stream =
                 Source.class.isAssignableFrom(GenericTypes.rawClass(response)) ? Source.class : Flow.Publisher.class;
         return isStream() ? GenericTypes.of(response).resolve(stream.getTypeParameters()[0]) : response;
+    }
+
+    public JsonDescription describe(PayloadJson json) {
+        JsonSchemas schemas = json.schemas();
+        var handler = new JsonDescription.Method(
+                "", schemas.of(request), true, schemas.of(result()), isStream(), false, List.of());
+        return new JsonDescription(List.of(handler), schemas.definitions());
     }
 
     private static boolean isRaw(Class<?> handler) {

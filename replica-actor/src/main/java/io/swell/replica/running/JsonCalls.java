@@ -49,7 +49,9 @@ final class JsonCalls {
                             + " RequestHandler<MyRequest, MyResponse>, or declare that as the result of create in a factory class");
         }
         PayloadJson json = PayloadJson.get(system);
-        if (call.equals(JsonCall.EXAMPLES)) {
+        if (call.equals(JsonCall.DESCRIPTION)) {
+            return CompletableFuture.completedFuture(types.describe(json).asReply());
+        } else if (call.equals(JsonCall.EXAMPLES)) {
             ObjectNode examples = JsonNodeFactory.instance.objectNode();
             examples.set("request", json.example(types.request()));
             examples.set("response", json.example(types.result()));

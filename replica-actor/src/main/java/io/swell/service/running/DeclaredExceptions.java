@@ -48,7 +48,7 @@ public final class DeclaredExceptions {
                 .toList();
     }
 
-    private static Stream<Class<?>> withPermitted(Class<?> type) {
+    static Stream<Class<?>> withPermitted(Class<?> type) {
         return type.isSealed()
                 ? Stream.concat(
                         Stream.of(type),
@@ -158,7 +158,7 @@ public final class DeclaredExceptions {
         return Stream.<Class<?>>iterate(type, it -> !isOfJava(it), Class::getSuperclass);
     }
 
-    private static boolean isOfJava(Class<?> type) {
+    static boolean isOfJava(Class<?> type) {
         return type.getName().startsWith("java.") || type.getName().startsWith("javax.");
     }
 

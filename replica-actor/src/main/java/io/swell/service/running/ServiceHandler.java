@@ -11,6 +11,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.PayloadJson;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.ServiceCall;
@@ -18,6 +19,7 @@ import io.swell.shared.timer.SameThread;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,6 +81,11 @@ final class ServiceHandler implements MethodHandler {
         } else if (request instanceof JsonMethodCall named) {
             MethodFormat method = format.method(named.method());
             return method == null ? unknown(hasNo(named.method())) : fromJson(method, named.call(), context);
+        } else if (request.equals(JsonCall.DESCRIPTION)) {
+            List<ServiceMethod> methods =
+                    format.methods().stream().map(MethodFormat::method).toList();
+            return CompletableFuture.completedFuture(ServiceSchemas.of(methods, PayloadJson.get(replica.system()))
+                    .asReply());
         } else if (request instanceof JsonCall call) {
             return format.methods().size() == 1
                     ? fromJson(format.methods().iterator().next(), call, context)

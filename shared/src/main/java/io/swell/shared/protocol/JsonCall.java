@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.JsonRouting;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ public record JsonCall(
     }
 
     public static final JsonCall EXAMPLES = new JsonCall("");
+
+    /** Asks for a {@link JsonDescription}. A replica of version 0.2 takes it for {@link #EXAMPLES}. */
+    public static final JsonCall DESCRIPTION = new JsonCall("", true, true);
 
     /** Ends the refusal for a caller that reads no streams. */
     public static final String NO_STREAMS = "which this route does not send; use a client, or HTTP for services";

@@ -129,6 +129,15 @@ final class JsonExamples {
         }
     }
 
+    /** Raw if the type arguments exclude the subclass. */
+    JavaType specialized(JavaType type, Class<?> subtype) {
+        try {
+            return mapper.getTypeFactory().constructSpecializedType(type, subtype);
+        } catch (IllegalArgumentException e) {
+            return mapper.constructType(subtype);
+        }
+    }
+
     /** The creation of one example. */
     private final class Walk {
 
@@ -182,15 +191,6 @@ final class JsonExamples {
                         .orElse(NODES.nullNode());
             }
             return withFields(NODES.objectNode(), type);
-        }
-
-        /** Raw if the type arguments exclude the subclass. */
-        private JavaType specialized(JavaType type, Class<?> subtype) {
-            try {
-                return mapper.getTypeFactory().constructSpecializedType(type, subtype);
-            } catch (IllegalArgumentException e) {
-                return mapper.constructType(subtype);
-            }
         }
 
         private JsonNode withFields(ObjectNode example, JavaType type) {

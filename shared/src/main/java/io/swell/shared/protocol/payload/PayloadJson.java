@@ -205,13 +205,19 @@ public final class PayloadJson implements Extension {
     /** Writes a response. It needs the declared type, since a generic value does not have its type arguments. */
     public String write(Object response, Type type) throws NotSerializableException {
         Optional<ObjectWriter> generic = writers.computeIfAbsent(type, it -> Optional.of(mapper.constructType(it))
-                .filter(JavaType::hasGenericTypes)
+                .filter(declared ->
+                        declared.hasGenericTypes() || declared.getRawClass().isSealed())
                 .map(declared -> DeclaredType.writerOfReference(mapper, declared)));
         return format.attempt(
                 "write " + response.getClass().getName() + " as JSON",
                 () -> generic.isPresent()
                         ? generic.get().writeValueAsString(new AtomicReference<>(response))
                         : mapper.writeValueAsString(response));
+    }
+
+    /** A new set of schemas. */
+    public JsonSchemas schemas() {
+        return new JsonSchemas(mapper, examples);
     }
 
     /** A value of this type, with all its fields. */

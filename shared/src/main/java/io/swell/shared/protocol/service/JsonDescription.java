@@ -1,0 +1,60 @@
+package io.swell.shared.protocol.service;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.shared.protocol.JsonCall;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON that a deployment takes and returns, in schemas. Replicas answer {@link JsonCall#DESCRIPTION} with it.
+ *
+ * @param definitions the schemas that others refer to, by their Java names
+ */
+public record JsonDescription(List<Method> methods, ObjectNode definitions) {
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /**
+     * A method, or a handler.
+     *
+     * @param name empty for a handler
+     * @param request null if it has no parameters
+     * @param needsRequest false if all parameters may be missing
+     * @param response the elements of a stream
+     */
+    public record Method(
+            String name,
+            @Nullable ObjectNode request,
+            boolean needsRequest,
+            ObjectNode response,
+            boolean streams,
+            boolean idempotent,
+            List<Declared> exceptions) {}
+
+    /**
+     * An exception of the application that a method declares.
+     *
+     * @param name as replies have it
+     */
+    public record Declared(String className, String name, ObjectNode fields) {}
+
+    public JsonCall.Reply asReply() {
+        return new JsonCall.Reply(JSON.valueToTree(this).toString(), "");
+    }
+
+    /** Empty for a refusal, and for the examples that a replica of version 0.2 answers with. */
+    public static Optional<JsonDescription> in(JsonCall.Reply reply) {
+        try {
+            JsonNode tree = JSON.readTree(reply.json());
+            return tree.has("methods") ? Optional.of(JSON.treeToValue(tree, JsonDescription.class)) : Optional.empty();
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+}
