@@ -60,6 +60,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <archunit.version>1.5.0</archunit.version>
     <palantir.version>2.74.0</palantir.version>
     <!-- -DskipTests also leaves out what only checks the sources. -->

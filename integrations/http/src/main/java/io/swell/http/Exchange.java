@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.swell.JsonClient;
+import io.swell.http.openapi.OpenApi;
 import io.swell.node.health.NodeHealth;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ final class Exchange {
     record Shared(
             Guard guard,
             ServedDeployments deployments,
+            OpenApi openApi,
             BodyMemory memory,
             HttpMeters meters,
             NodeHealth health,
@@ -89,6 +91,11 @@ final class Exchange {
             return this::answerPreflight;
         }
         shared.guard().checkToken(request.headers());
+        if (path.equals("/openapi.json")) {
+            requireGet();
+            return () ->
+                    await(shared.openApi().document(shared.deployments().all()), json -> send(head(200, JSON), json));
+        }
         Target target = Target.of(path);
         if (!request.method().equals(HttpMethod.POST)) {
             throw wrongMethod("POST");

@@ -15,6 +15,7 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.swell.http.openapi.OpenApi;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.services.HttpEndpoint;
@@ -67,9 +68,11 @@ final class Server implements HttpEndpoint {
         long heap = Runtime.getRuntime().maxMemory();
         Connections connections = new Connections(settings, heap);
         BodyMemory memory = new BodyMemory(settings, heap);
+        Guard guard = new Guard(settings);
         Exchange.Shared shared = new Exchange.Shared(
-                new Guard(settings),
+                guard,
                 new ServedDeployments(node),
+                new OpenApi(guard.asksForTokens(), system.executionContext()),
                 memory,
                 new HttpMeters(NodeMetrics.get(system), connections, memory),
                 NodeHealth.get(system),
