@@ -31,6 +31,7 @@
     <module>integrations/redis</module>
     <module>integrations/kafka</module>
     <module>integrations/sharding</module>
+    <module>integrations/spring-boot</module>
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>

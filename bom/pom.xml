@@ -92,6 +92,11 @@
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
+        <artifactId>swell-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swell</groupId>
         <artifactId>swell-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,5 @@
+package com.example.words;
+
+public interface WordCount {
+    int count(String text);
+}

@@ -1,0 +1,30 @@
+package io.swell.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.Scope;
+import org.springframework.core.annotation.AliasFor;
+import org.springframework.stereotype.Component;
+
+/**
+ * Makes a class or the result of a {@code @Bean} method a deployment. It must implement the interface of a service, {@link
+ * io.swell.replica.RequestHandler} or {@link io.swell.worker.QueueWorker}.
+ *
+ * <p>Each replica has its own instance, which is destroyed when the replica stops. Besides beans, it can inject its {@link
+ * io.swell.replica.ReplicaContext}. Other beans cannot inject an instance: for the service's interface they get a client.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Component
+@Scope(BeanDefinition.SCOPE_PROTOTYPE)
+public @interface SwellDeployment {
+
+    /** The name of the deployment. On a class it is also the name of the bean. */
+    @AliasFor(annotation = Component.class)
+    String value();
+}

@@ -1,0 +1,5 @@
+/** Swell in a Spring Boot application: beans as deployments, and injected clients. See docs/spring.md. */
+@NullMarked
+package io.swell.spring;
+
+import org.jspecify.annotations.NullMarked;

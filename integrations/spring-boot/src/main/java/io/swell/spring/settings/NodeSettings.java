@@ -1,0 +1,129 @@
+package io.swell.spring.settings;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import io.swell.node.NodeMain;
+import io.swell.shared.config.ConfigProblem;
+import io.swell.spring.SwellConfig;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.core.env.CompositePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * The configuration of an application's node.
+ *
+ * @param given all that is no default of a node: Spring's properties over {@code application.conf} over what the starter sets
+ * @param properties Spring's properties alone
+ */
+public record NodeSettings(Config given, Config properties) implements SwellConfig {
+
+    /** Off, since Spring's own hook ends the node at the right time. */
+    public static final String SHUTDOWN_HOOKS = "akka.jvm-shutdown-hooks";
+
+    /** The name of the properties that the starter sets in tests. */
+    public static final String TEST_SOURCE = "Swell's settings for tests";
+
+    private static final String DEPLOYMENTS = "swell.deployments";
+
+    /** The process has got the complete configuration of its parent, with ports and files of its own. */
+    public static NodeSettings ofPoolProcess() {
+        return new NodeSettings(ConfigFactory.defaultApplication(), ConfigFactory.empty());
+    }
+
+    /**
+     * Reads the properties that begin with {@code swell} or {@code akka}.
+     *
+     * @param beans the deployments that have a bean
+     * @param launch settings that follow from how the application was started
+     */
+    public static NodeSettings read(ConfigurableEnvironment environment, Set<String> beans, Optional<Config> launch) {
+        Config files = ConfigFactory.defaultApplication()
+                .withFallback(launch.orElse(ConfigFactory.empty()))
+                .withFallback(ConfigFactory.parseMap(Map.of(SHUTDOWN_HOOKS, false), "the starter"));
+        Config declared = ConfigValueFactory.fromMap(
+                        beans.stream().collect(Collectors.toMap(name -> name, name -> Map.of())), "@SwellDeployment")
+                .atPath(DEPLOYMENTS);
+        Config properties = properties(environment, NodeMain.withDefaults(files.withFallback(declared)));
+        Config given = properties.withFallback(files);
+        return new NodeSettings(
+                hasOnlyKnownDeployments(NodeMain.withDefaults(given), beans) ? given.withFallback(declared) : given,
+                properties);
+    }
+
+    private static Config properties(ConfigurableEnvironment environment, Config defaults) {
+        PropertyTree tree =
+                new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
+        List<PropertySource<?>> sources = flatten(environment.getPropertySources());
+        Collections.reverse(sources);
+        for (PropertySource<?> source : sources) {
+            Property.allOf(source).forEach(property -> tree.add(source.getName(), property));
+        }
+        PropertyValues values = new PropertyValues(environment);
+        ConfigObject root = (ConfigObject) tree.toConfig(values);
+        values.requireResolved();
+        return root.toConfig();
+    }
+
+    private static List<PropertySource<?>> flatten(Iterable<PropertySource<?>> sources) {
+        List<PropertySource<?>> flat = new ArrayList<>();
+        for (PropertySource<?> source : sources) {
+            flat.addAll(
+                    source instanceof CompositePropertySource composite
+                            ? flatten(composite.getPropertySources())
+                            : List.of(source));
+        }
+        return flat;
+    }
+
+    /**
+     * A deployment without a bean or a handler class may be a bean's name, misspelled. Then no bean is declared by its annotation
+     * alone, and the node names the nearest one.
+     */
+    private static boolean hasOnlyKnownDeployments(Config config, Set<String> beans) {
+        return config.getValue(DEPLOYMENTS) instanceof ConfigObject deployments
+                && deployments.entrySet().stream()
+                        .allMatch(each -> beans.contains(each.getKey())
+                                || (each.getValue() instanceof ConfigObject keys && keys.containsKey("handler")));
+    }
+
+    @Override
+    public Config get() {
+        return NodeMain.withDefaults(given);
+    }
+
+    /** Swell's properties that an actor system with this configuration would ignore. */
+    public List<ConfigProblem> missingIn(Config system) {
+        Config expected = get();
+        return properties.entrySet().stream()
+                .filter(property ->
+                        ConfigUtil.splitPath(property.getKey()).get(0).equals("swell"))
+                .filter(property -> !property.getValue().origin().description().equals(TEST_SOURCE))
+                .filter(property -> !valueOf(expected, property.getKey()).equals(valueOf(system, property.getKey())))
+                .map(property -> new ConfigProblem(
+                        property.getKey(),
+                        "does not reach the application's actor system: create that with the bean SwellConfig",
+                        "",
+                        PropertyValues.text(property.getValue().origin())))
+                .sorted(Comparator.comparing(ConfigProblem::key))
+                .toList();
+    }
+
+    private static Optional<String> valueOf(Config config, String path) {
+        return config.hasPath(path)
+                ? Optional.of(config.getValue(path)).map(ConfigValue::unwrapped).map(Object::toString)
+                : Optional.empty();
+    }
+}

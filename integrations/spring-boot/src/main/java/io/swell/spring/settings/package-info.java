@@ -1,0 +1,5 @@
+/** Internal. Turns Spring's properties into a node's configuration, and describes the keys to editors. */
+@NullMarked
+package io.swell.spring.settings;
+
+import org.jspecify.annotations.NullMarked;
