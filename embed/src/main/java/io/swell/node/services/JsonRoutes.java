@@ -24,6 +24,9 @@ public final class JsonRoutes {
     /** @param keyType empty if this process does not have it */
     private record Route(JsonRouting routing, Optional<Type> keyType) {}
 
+    /** Characters. A longer argument is not read here, on the caller's thread, and its call has no key. */
+    private static final int LONGEST_KEY = 16 * 1_024;
+
     private final Supplier<Optional<ServiceDescription<?>>> description;
     private final PayloadJson json;
 
@@ -81,6 +84,9 @@ public final class JsonRoutes {
                     ? request
                     : json.members(request, routing.parameters())
                             .getOrDefault(routing.parameters().get(routing.key()), "null");
+            if (argument.length() > LONGEST_KEY) {
+                return Optional.empty();
+            }
             return route.keyType().isPresent()
                     ? Optional.of(json.read(argument, route.keyType().get()).toString())
                     : json.textOf(argument);

@@ -3,10 +3,10 @@ package io.swell.shared.protocol.payload;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.InvalidNullException;
@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.PropertyBindingException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.LogText;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Says in one line where JSON does not fit its type. Jackson's own messages name classes and features, which callers do not know. */
 final class JsonProblems {
@@ -36,6 +37,7 @@ final class JsonProblems {
 
     private static final int LONGEST_NAME = 60;
     private static final int LONGEST_PART = 300;
+    private static final int LONGEST_VALUE = 100;
 
     private final ObjectMapper mapper;
     private final JsonExamples examples;
@@ -110,20 +112,18 @@ final class JsonProblems {
         List<JsonMappingException.Reference> steps =
                 failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
         StringBuilder path = new StringBuilder(root);
-        JsonNode value = tree(json);
         Optional<JavaType> type = Optional.of(expected);
         for (JsonMappingException.Reference step : steps) {
             String field = step.getFieldName();
             path.append(field == null ? "[" + step.getIndex() + "]" : "." + ShortText.of(field, LONGEST_NAME));
-            value = field == null ? value.path(step.getIndex()) : value.path(field);
             type = type.flatMap(it -> partOf(it, step));
         }
-        return LogText.oneLine(describe(failure, ShortText.of(path.toString(), LONGEST_PART), value, type));
+        return LogText.oneLine(
+                describe(failure, ShortText.of(path.toString(), LONGEST_PART), valueAt(json, steps), type));
     }
 
-    private String describe(Exception failure, String key, JsonNode value, Optional<JavaType> declared) {
+    private String describe(Exception failure, String key, @Nullable String shown, Optional<JavaType> declared) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        JsonNode shown = value.isMissingNode() ? null : value;
         if (failure instanceof PropertyBindingException unknown) {
             String fields = Objects.requireNonNullElse(unknown.getKnownPropertyIds(), List.of()).stream()
                     .map(String::valueOf)
@@ -146,7 +146,8 @@ final class JsonProblems {
             return key + " has a type that cannot be created from JSON; declare a record, or a sealed interface";
         } else if (failure instanceof MismatchedInputException wrong && wrong.getTargetType() != null) {
             JavaType target = mapper.constructType(wrong.getTargetType());
-            if (declared.filter(it -> it.isMapLikeType() && value.isObject()).isPresent()) {
+            if (declared.filter(it -> it.isMapLikeType() && shown != null && shown.startsWith("{"))
+                    .isPresent()) {
                 return "each name in " + key + " " + examples.rule(target);
             }
             return BadInput.describe(key, examples.rule(declared.orElse(target)), shown);
@@ -171,11 +172,41 @@ final class JsonProblems {
         }
     }
 
-    private JsonNode tree(String json) {
-        try {
-            return mapper.readTree(json);
-        } catch (JsonProcessingException | NumberFormatException e) {
-            return MissingNode.getInstance();
+    /** The beginning of the value at this place; null if there is none. A tree of the text would take 30 times its memory. */
+    private @Nullable String valueAt(String json, List<JsonMappingException.Reference> steps) {
+        try (JsonParser parser = mapper.createParser(json)) {
+            parser.nextToken();
+            for (JsonMappingException.Reference step : steps) {
+                if (!enter(parser, step)) {
+                    return null;
+                }
+            }
+            if (parser.currentToken().isScalarValue()) {
+                String text = ShortText.of(parser.getText(), LONGEST_VALUE);
+                return parser.hasToken(JsonToken.VALUE_STRING)
+                        ? TextNode.valueOf(text).toString()
+                        : text;
+            }
+            int begin = (int) parser.currentLocation().getCharOffset() - 1;
+            int end = (int) parser.skipChildren().currentLocation().getCharOffset();
+            return json.substring(begin, Math.min(end, begin + LONGEST_VALUE)).replaceAll("\\s+", " ");
+        } catch (IOException e) {
+            return null;
         }
+    }
+
+    /** Moves from the start of an object or array to one of its values, if it has that. */
+    private static boolean enter(JsonParser parser, JsonMappingException.Reference step) throws IOException {
+        String field = step.getFieldName();
+        if (!parser.hasToken(field == null ? JsonToken.START_ARRAY : JsonToken.START_OBJECT)) {
+            return false;
+        }
+        for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
+            if (field == null ? index == step.getIndex() : field.equals(parser.currentName())) {
+                return true;
+            }
+            parser.skipChildren();
+        }
+        return false;
     }
 }

@@ -7,7 +7,6 @@ import akka.actor.Extension;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -52,6 +51,7 @@ public final class PayloadJson implements Extension {
     private static final String TYPE_FIELD = "@type";
     private static final String REQUEST = "request";
     private static final int LONGEST_NAME = 60;
+    private static final int LONGEST_SHOWN = 100;
 
     private static final AbstractExtensionId<PayloadJson> ID = new AbstractExtensionId<>() {
         @Override
@@ -136,14 +136,13 @@ public final class PayloadJson implements Extension {
         return BadInput.of(key, examples.rule(mapper.constructType(type)), null);
     }
 
-    /** The text of a string, and the JSON of any other value without spaces; empty for null and for wrong JSON. */
+    /** The text of a string, and the JSON of any other value without spaces; empty for null. */
     public Optional<String> textOf(String json) {
-        try {
-            JsonProblems.requireWithinLimits(json, REQUEST);
-            return Optional.of(mapper.readTree(json))
-                    .filter(value -> !value.isNull())
-                    .map(value -> value.isTextual() ? value.asText() : value.toString());
-        } catch (JsonProcessingException | BadInput | NumberFormatException e) {
+        try (JsonParser parser = mapper.createParser(json)) {
+            return parser.nextToken() == JsonToken.VALUE_STRING
+                    ? Optional.of(parser.getText())
+                    : Optional.of(json.replaceAll("\\s", "")).filter(text -> !text.equals("null"));
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
@@ -193,8 +192,8 @@ public final class PayloadJson implements Extension {
         String rule = names.isEmpty()
                 ? "must be empty, since the method has no parameters"
                 : "must be an object with the fields " + String.join(", ", names) + ", or an array of their values";
-        return new BadInput(
-                List.of(problems.malformed(json, REQUEST).orElseGet(() -> BadInput.describe(REQUEST, rule, json))));
+        return new BadInput(List.of(problems.malformed(json, REQUEST)
+                .orElseGet(() -> BadInput.describe(REQUEST, rule, ShortText.of(json, LONGEST_SHOWN)))));
     }
 
     private static BadInput unknown(String name, List<String> names) {

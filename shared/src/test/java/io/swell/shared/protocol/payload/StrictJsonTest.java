@@ -73,14 +73,14 @@ class StrictJsonTest {
             {"items":[{"item_name":""}]}                 | request.items[0].count is missing and must be a whole number
             {"items":[{"item_name":null,"count":1}]}     | request.items[0].item_name must not be null
             {"items":[{"item_name":"","count":null}]}    | request.items[0].count must not be null
-            {"items":[{"item_name":"","count":1e3}]}     | request.items[0].count must be a whole number, was: 1000.0
+            {"items":[{"item_name":"","count":1e3}]}     | request.items[0].count must be a whole number, was: 1e3
             {"items":[{"count":3000000000}]}             | request.items[0].count is out of range, was: 3000000000
             {"payment":{"@type":"Card"}}                 | request.payment.number is missing and must be text in double quotes
             {"price":1e999999999}                        | request.price is out of range: 1e999999999 does not fit a decimal (exponents up to 9999)
-            {"price":1e99999999999}                      | request.price must be a number, was: "Infinity"
+            {"price":1e99999999999}                      | request.price must be a number, was: 1e99999999999
             {"flags":{"one":true}}                       | each name in request.flags must be a whole number
             {"flags":{"1":[]}}                           | request.flags.1 must be true or false, was: []
-            {"due":1e30}                                 | request.due must be such as "2030-01-31T12:00:00Z", was: 1.0E30
+            {"due":1e30}                                 | request.due must be such as "2030-01-31T12:00:00Z", was: 1e30
             {"open":{}}                                  | request.open has a type that cannot be created from JSON; declare a record, or a sealed interface
             {"a\\nb":1}                                  | request.a\\nb is not known: fields are due, flags, items, open, payment, price
             {"price":1,"price":2}                        | request has a field twice, at line 1, column 19
@@ -92,6 +92,16 @@ class StrictJsonTest {
         assertThatThrownBy(() -> json.read(request, Order.class))
                 .isInstanceOf(BadInput.class)
                 .hasMessage(problem);
+    }
+
+    @Test
+    void aLargeRequestIsShownInPart() {
+        String large = "{\"items\": [" + "{\"item_name\": \"\", \"count\": 1},".repeat(5_000) + "["
+                + "{},\n".repeat(5_000) + "{}]]}";
+
+        assertThatThrownBy(() -> json.read(large, Order.class))
+                .hasMessageStartingWith("request.items[5000] must be such as")
+                .hasMessageEndingWith("was: [" + "{}, ".repeat(19) + "{},…");
     }
 
     @Test
