@@ -6,7 +6,7 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -35,9 +35,21 @@ final class SlotLine {
     /** An offer for a handle: a slot is reserved for its process. */
     record Offer(ActorRef<HandleCommand> handle, boolean othersWait) {}
 
-    private record Place(ActorRef<HandleCommand> handle, int rank, long sinceNanos) {}
+    /** Ordered as served: by rank, then by age. */
+    private record Place(ActorRef<HandleCommand> handle, int rank, long sinceNanos) implements Comparable<Place> {
 
-    private record Held(Address process, boolean othersWait, long untilNanos) {}
+        @Override
+        public int compareTo(Place other) {
+            return rank != other.rank ? Integer.compare(other.rank, rank) : Long.signum(sinceNanos - other.sinceNanos);
+        }
+
+        /** A smaller difference is not worth a message, or a slot that stays free meanwhile. */
+        boolean isMuchOlderThan(int otherRank, long otherSinceNanos) {
+            return rank == otherRank && otherSinceNanos - sinceNanos > HOLD.toNanos();
+        }
+    }
+
+    private record Held(Address process, Place place, boolean othersWait, long untilNanos) {}
 
     private final Map<Address, Place> line = new HashMap<>();
     /** Reserved slots in order of time. */
@@ -54,13 +66,13 @@ final class SlotLine {
         Address process = process(execute.replyTo());
         long since = nowNanos - execute.waitedMicros() * 1_000;
         Held offer = take(process);
-        boolean admitted = freeSlots > 0
-                && (offer == null
-                        ? freeSlots > held.size()
-                        : !overtakes(execute.chain().rank(), since));
+        int rank = execute.chain().rank();
+        boolean admitted = offer == null
+                ? freeSlots > held.size() && !awaitsOlder(process, rank, since)
+                : freeSlots > 0 && !overtakes(rank, since);
         if (!admitted) {
             join(process, execute, since);
-        } else if (offer != null && offer.othersWait() && execute.nextWaitedMicros() > 0) {
+        } else if (offer != null && (offer.othersWait() || !line.isEmpty()) && execute.nextWaitedMicros() > 0) {
             join(process, execute, nowNanos - execute.nextWaitedMicros() * 1_000);
         }
         return admitted;
@@ -68,9 +80,17 @@ final class SlotLine {
 
     /** Uses the reserved slot. This request may be another one than that for which the slot was offered. */
     private boolean overtakes(int rank, long sinceNanos) {
-        return line.values().stream()
-                .anyMatch(place -> place.rank() > rank
-                        || (place.rank() == rank && sinceNanos - place.sinceNanos() > HOLD.toNanos()));
+        return line.values().stream().anyMatch(place -> place.rank() > rank || place.isMuchOlderThan(rank, sinceNanos));
+    }
+
+    /**
+     * A process that was offered a slot is out of the queue until its request arrives and tells the age of its next one. Much
+     * younger requests wait for that. Otherwise a near process with few callers would keep most slots for good.
+     */
+    private boolean awaitsOlder(Address process, int rank, long sinceNanos) {
+        return held.stream()
+                .anyMatch(offer ->
+                        !offer.process().equals(process) && offer.place().isMuchOlderThan(rank, sinceNanos));
     }
 
     /** A request has ended. If its process has another one and other processes wait too, it is queued. */
@@ -105,14 +125,14 @@ final class SlotLine {
         }
         List<Offer> offers = new ArrayList<>();
         while (!line.isEmpty() && freeSlots > held.size()) {
-            Map.Entry<Address, Place> first = line.entrySet().stream()
-                    .min(Map.Entry.comparingByValue(Comparator.comparingInt(Place::rank)
-                            .reversed()
-                            .thenComparingLong(place -> place.sinceNanos() - nowNanos)))
-                    .orElseThrow();
+            Map.Entry<Address, Place> first = Collections.min(line.entrySet(), Map.Entry.comparingByValue());
+            Place place = first.getValue();
+            if (awaitsOlder(first.getKey(), place.rank(), place.sinceNanos())) {
+                break;
+            }
             line.remove(first.getKey());
-            held.add(new Held(first.getKey(), !line.isEmpty(), nowNanos + HOLD.toNanos()));
-            offers.add(new Offer(first.getValue().handle(), !line.isEmpty()));
+            held.add(new Held(first.getKey(), place, !line.isEmpty(), nowNanos + HOLD.toNanos()));
+            offers.add(new Offer(place.handle(), !line.isEmpty()));
         }
         return offers;
     }
@@ -126,12 +146,12 @@ final class SlotLine {
         return line.isEmpty() && held.isEmpty();
     }
 
-    /** A process has one place, that of its request of the highest rank. */
+    /** A process has one place, that of its oldest request of the highest rank. */
     private void join(Address process, Execute execute, long sinceNanos) {
         Place before = line.get(process);
-        int rank = execute.chain().rank();
-        if (before == null ? line.size() < MOST_PROCESSES : rank >= before.rank()) {
-            line.put(process, new Place(execute.replyTo(), rank, sinceNanos));
+        Place place = new Place(execute.replyTo(), execute.chain().rank(), sinceNanos);
+        if (before == null ? line.size() < MOST_PROCESSES : place.compareTo(before) <= 0) {
+            line.put(process, place);
         }
     }
 

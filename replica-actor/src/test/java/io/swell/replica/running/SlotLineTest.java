@@ -86,6 +86,39 @@ final class SlotLineTest {
         assertThat(line.offers(1, 0)).containsExactly(new Offer(B, true));
     }
 
+    /** It sent several requests at once, the oldest first, and all were refused. */
+    @Test
+    void aProcessKeepsThePlaceOfItsOldestRequest() {
+        line.admits(request(A, 7_000, 100), 0, 0);
+        line.admits(request(A, 100, 0), 0, 0);
+        line.admits(request(B, 3_000, 0), 0, 0);
+
+        assertThat(line.offers(1, 0)).containsExactly(new Offer(A, true));
+    }
+
+    /** B is near, and asks again as soon as it has its answers. */
+    @Test
+    void slotsThatBecomeFreeTogetherGoToOldRequestsThoughAFreshOneArrivesFirst() {
+        line.admits(request(A, 5_000, 4_990), 0, 0);
+        assertThat(line.offers(3, 0)).containsExactly(new Offer(A, false));
+
+        assertThat(line.admits(request(B, 0, 0), 3, 0)).isFalse();
+        assertThat(line.offers(3, 0)).isEmpty();
+        assertThat(line.admits(request(A, 5_000, 4_990), 3, 0)).isTrue();
+        assertThat(line.offers(2, 0)).containsExactly(new Offer(A, true));
+        assertThat(line.admits(request(A, 4_990, 0), 2, 0)).isTrue();
+        assertThat(line.offers(1, 0)).containsExactly(new Offer(B, false));
+    }
+
+    @Test
+    void aProcessThatIgnoresItsOfferHoldsUpOthersOnlyAsLongAsItsSlotIsReserved() {
+        line.admits(request(A, 5_000, 4_990), 0, 0);
+        line.admits(request(B, 1, 0), 0, 0);
+        assertThat(line.offers(3, 0)).containsExactly(new Offer(A, true));
+
+        assertThat(line.offers(3, SlotLine.HOLD.toNanos())).containsExactly(new Offer(B, false));
+    }
+
     @Test
     void aHigherPriorityGetsTheSlotBeforeALongerWait() {
         line.admits(low(A, 5_000), 0, 0);
