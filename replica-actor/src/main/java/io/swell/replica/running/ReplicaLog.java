@@ -8,6 +8,7 @@ import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,7 +163,7 @@ public final class ReplicaLog {
     }
 
     public void leaving(Duration limit, int replicas) {
-        LOGGER.info("Host leaves. host={} limit={} replicas={}", source, DurationText.of(limit), replicas);
+        LOGGER.info("Host leaves. host={} limit={} replicas={}", source, DurationText.of(limit.truncatedTo(ChronoUnit.MILLIS)), replicas);
     }
 
     public void drainsByItself(int replicas) {
