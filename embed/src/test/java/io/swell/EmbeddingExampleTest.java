@@ -8,25 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in the README compiles and runs unchanged. */
+/** A program with an actor system of its own, which includes {@code swell-node.conf}. */
 class EmbeddingExampleTest {
 
-    private static final Path README = Path.of("..", "README.md");
+    private static final String CONFIG =
+            """
+            include "swell-node.conf"
+            swell.deployments.word-count { max-ongoing-requests = 5, resources.cpu = 0.5 }
+            """;
     private static final Duration LONG = Duration.ofMinutes(2);
 
     @Test
-    void theReadmeShowsTheProgramThatTheTestsCompile() throws IOException {
-        assertThat(block("java")).isEqualTo(Files.readString(Path.of("src/test/java/com/acme/WordCount.java")));
-    }
-
-    @Test
-    void theProgramRunsWithTheConfigurationOfTheReadme(@TempDir Path folder) throws IOException {
-        Path config = Files.writeString(folder.resolve("application.conf"), block("hocon"));
+    void theProgramIsAClusterOfOneAndAnswers(@TempDir Path folder) throws IOException {
+        Path config = Files.writeString(folder.resolve("application.conf"), CONFIG);
 
         try (ForkedJvm program = start(config)) {
             program.awaitLine("5 words", LONG);
@@ -36,7 +33,7 @@ class EmbeddingExampleTest {
     @Test
     void theProgramEndsIfItsConfigurationIsWrong(@TempDir Path folder) throws IOException {
         Path config = Files.writeString(
-                folder.resolve("application.conf"), block("hocon").replace("max-ongoing-requests", "max-ongoing"));
+                folder.resolve("application.conf"), CONFIG.replace("max-ongoing-requests", "max-ongoing"));
 
         try (ForkedJvm program = start(config)) {
             program.awaitLine("swell.deployments.word-count.max-ongoing is not a known key", LONG);
@@ -48,7 +45,7 @@ class EmbeddingExampleTest {
     void aFileWithoutAFolderIsNamedAsTheReasonForMissingIncludes() throws IOException {
         Path config = Files.createTempFile(Path.of(""), "target-", ".conf");
         try {
-            Files.writeString(config, block("hocon"));
+            Files.writeString(config, CONFIG);
 
             try (ForkedJvm program = start(config)) {
                 program.awaitLine("write -Dconfig.file=./" + config, LONG);
@@ -62,13 +59,5 @@ class EmbeddingExampleTest {
         return ForkedJvm.of(WordCount.class)
                 .jvmFlags("-Dconfig.file=" + config, "-Dakka.remote.artery.canonical.port=0")
                 .start("word-count");
-    }
-
-    /** The first code block of the README in this language. */
-    private static String block(String language) throws IOException {
-        Matcher block =
-                Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(README));
-        assertThat(block.find()).isTrue();
-        return block.group(1);
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,11 @@ public final class ForkedJvm implements AutoCloseable {
     /** Describes a JVM that runs {@code main}; {@link ForkedJvmCommand#start} starts it. */
     public static ForkedJvmCommand of(Class<?> main, String... arguments) {
         return new ForkedJvmCommand(main.getName(), List.of(arguments));
+    }
+
+    /** The same for a program of one source file, which the JVM compiles. */
+    public static ForkedJvmCommand ofSource(Path file) {
+        return new ForkedJvmCommand(file.toString(), List.of());
     }
 
     public long pid() {

@@ -163,7 +163,11 @@ public final class ReplicaLog {
     }
 
     public void leaving(Duration limit, int replicas) {
-        LOGGER.info("Host leaves. host={} limit={} replicas={}", source, DurationText.of(limit.truncatedTo(ChronoUnit.MILLIS)), replicas);
+        LOGGER.info(
+                "Host leaves. host={} limit={} replicas={}",
+                source,
+                DurationText.of(limit.truncatedTo(ChronoUnit.MILLIS)),
+                replicas);
     }
 
     public void drainsByItself(int replicas) {
