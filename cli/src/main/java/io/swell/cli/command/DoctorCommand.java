@@ -74,9 +74,9 @@ final class DoctorCommand extends Subcommand {
             throw new BadInput(List.of("no application.conf is here: give FILE, --class-path or --url"));
         }
 
-        boolean isService = classPath.filter(ServiceClassPath::isOfService).isPresent();
+        Optional<ServiceClassPath> service = classPath.filter(ServiceClassPath::isOfService);
         List<DeploymentConfig> declared =
-                config.map(it -> examineFile(it, isService, given)).orElse(List.of());
+                config.map(it -> examineFile(it, service, given)).orElse(List.of());
         given.url().ifPresent(url -> examineNode(new NodeConnection(url, given.token()), declared));
         if (classPath.isPresent()) {
             examined.add("the class path");
@@ -94,13 +94,15 @@ final class DoctorCommand extends Subcommand {
     }
 
     /** Returns the file's deployments; none if they cannot be read. */
-    private List<DeploymentConfig> examineFile(Path path, boolean isService, NodeChoice.Given given) {
+    private List<DeploymentConfig> examineFile(Path path, Optional<ServiceClassPath> service, NodeChoice.Given given) {
         examined.add(path.toString());
         try {
             ConfigurationFile read = ConfigurationFile.read(path);
             findings.addAll(read.notes());
             findings.addAll(CheckedFiles.namingProblems(read));
-            NodeSetup setup = NodeSetup.of(read.config(), isService, Optional.ofNullable(system));
+            Optional<String> name = Optional.ofNullable(system);
+            NodeSetup setup = service.map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
+                    .orElseGet(() -> NodeSetup.of(read.config(), false, name));
             findings.addAll(setup.findings());
             SwellSettings settings = SwellSettings.fromConfig(setup.config());
             findings.addAll(MessageClasses.findings(

@@ -52,6 +52,14 @@ public record NodeSetup(Config config, Optional<String> system) {
                 : new NodeSetup(NodeMain.withDefaults(written), Optional.of(NodeMain.SYSTEM_NAME));
     }
 
+    /** Adds the defaults for a service with this class path. */
+    public static NodeSetup ofService(Config written, ServiceClassPath classPath, Optional<String> system) {
+        // Swell names the system as the seed nodes do.
+        return !setsProvider(written) && classPath.leavesSystemToSwell()
+                ? new NodeSetup(NodeMain.withDefaults(written), Optional.empty())
+                : of(written, true, system);
+    }
+
     private static boolean setsProvider(Config written) {
         try {
             return written.hasPath(PROVIDER);

@@ -24,6 +24,11 @@ public record ServiceClassPath(URLClassLoader entries) {
         return has(ActorSystem.class);
     }
 
+    /** Whether the service starts its node without an actor system, and so has the defaults of {@code swell node}. */
+    public boolean leavesSystemToSwell() {
+        return Stream.of(entries.getURLs()).map(entry -> Path.of(path(entry))).anyMatch(NodeStarts::withoutSystem);
+    }
+
     /** The findings about the service's libraries; none for jars with only handlers, which run with this installation's. */
     public List<String> findings() throws IOException, InterruptedException {
         if (entries.findResource("BOOT-INF/lib/") != null) {

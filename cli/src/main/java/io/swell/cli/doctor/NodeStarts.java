@@ -1,0 +1,57 @@
+package io.swell.cli.doctor;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds in compiled code whether a program lets Swell make the actor system. Its configuration file does not tell. */
+final class NodeStarts {
+
+    /** Descriptors of {@code Swell.node()} and {@code Swell.node(Config)}, as the class file of a caller has them. */
+    private static final List<String> WITHOUT_SYSTEM =
+            List.of("()Lio/swell/NodeBuilder;", "(Lcom/typesafe/config/Config;)Lio/swell/NodeBuilder;");
+
+    private NodeStarts() {}
+
+    /** @param entry a folder or jar of the class path; one that cannot be read has no such call */
+    static boolean withoutSystem(Path entry) {
+        try {
+            if (Files.isDirectory(entry)) {
+                return isBelow(entry);
+            }
+            try (FileSystem jar = FileSystems.newFileSystem(entry)) {
+                return isBelow(jar.getPath("/"));
+            }
+        } catch (IOException | ProviderNotFoundException e) {
+            return false;
+        }
+    }
+
+    private static boolean isBelow(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
+                Path file = each.next();
+                if (mayStartNode(root.relativize(file))) {
+                    String bytes = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+                    if (WITHOUT_SYSTEM.stream().anyMatch(bytes::contains)) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+
+    /** Of Swell's own classes, only those for Spring start a node for the program. */
+    private static boolean mayStartNode(Path file) {
+        return file.toString().endsWith(".class")
+                && (!file.startsWith("io/swell") || file.startsWith("io/swell/spring"));
+    }
+}
