@@ -119,6 +119,7 @@
                   <port>25520</port>
                   <port>8558</port>
                   <port>25580</port>
+                  <port>8000</port>
                 </ports>
               </container>
               <outputPaths>

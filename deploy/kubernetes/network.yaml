@@ -13,6 +13,37 @@ spec:
   ports:
     - { name: management, port: 25580, targetPort: management }
 ---
+# For callers. Each pod serves all deployments that have http = true, wherever their replicas run.
+apiVersion: v1
+kind: Service
+metadata:
+  name: swell-http
+  labels:
+    app.kubernetes.io/name: swell
+spec:
+  selector:
+    app.kubernetes.io/name: swell
+    app.kubernetes.io/component: node
+  ports:
+    - { name: http, port: 80, targetPort: http }
+---
+# Pods of all namespaces may call, with a token.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: swell-http
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: swell
+      app.kubernetes.io/component: node
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector: {}
+      ports:
+        - { port: http }
+---
 # The cluster's ports give full control of it, so only pods with the label app.kubernetes.io/part-of: swell in this namespace
 # may connect: its own, and those of services that call deployments. The port 25520 of such a service needs a policy of its own.
 apiVersion: networking.k8s.io/v1

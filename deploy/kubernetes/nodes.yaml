@@ -38,6 +38,8 @@ spec:
           env:
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            - name: SERVE_HTTP
+              value: "true"
             - name: SWELL_POOL
               value: general
             - name: SWELL_NODE_ID
@@ -51,6 +53,11 @@ spec:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }
             - { name: management, containerPort: 25580 }
+            - { name: http, containerPort: 8000 }
+          # Kubernetes sends new connections to a pod for a moment after it has begun to end.
+          lifecycle:
+            preStop:
+              exec: { command: [sleep, "5"] }
           startupProbe:
             httpGet: { path: /alive, port: management }
             periodSeconds: 2

@@ -63,8 +63,10 @@ function checkReferences() {
     for (const selector of selectors.filter(Boolean)) {
       require(selected(selector.matchLabels ?? selector).length > 0, object, `selects no pods: ${JSON.stringify(selector)}`);
     }
+    const own = spec.podSelector ?? spec.selector;
+    const targets = own ? selected(own.matchLabels ?? own) : workloads;
     for (const port of portsIn(spec)) {
-      const missing = workloads.filter((workload) => !containerOf(workload).ports.some(({ name }) => name === port));
+      const missing = targets.filter((workload) => !containerOf(workload).ports.some(({ name }) => name === port));
       require(missing.length === 0, object, `port ${port} is missing in ${missing.map(nameOf)}`);
     }
     if (object.kind === "ScaledObject") {

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,6 +58,8 @@ class KubernetesIT {
                 folder.resolve("tokens"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(folder.resolve("tokens"), "viewer prometheus " + TOKEN + "\n");
+        Files.copy(folder.resolve("tokens"), folder.resolve("callers"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(folder.resolve("callers"), "caller shop " + TOKEN + "\n");
     }
 
     @AfterEach
@@ -91,6 +94,7 @@ class KubernetesIT {
 
         node.output().awaitFrom(before, "a new controller", LONG, line -> line.contains("Host has a new controller"));
         awaitThat(() -> assertThat(nodesWanted(5, 6, 7)).hasSize(1));
+        assertThat(callSample(NETWORK + 1).statusCode()).isEqualTo(200);
         assertThat(node.output().all()).noneMatch(line -> line.contains("Replica stopped"));
     }
 
@@ -137,6 +141,7 @@ class KubernetesIT {
         ForkedJvm jvm = ForkedJvm.of(RootCommand.class, arguments)
                 .environment("POD_IP", address)
                 .environment("SWELL_POOL", component.equals("node") ? "general" : "")
+                .environment("SERVE_HTTP", Boolean.toString(component.equals("node")))
                 .environment("SWELL_NODE_ID", name)
                 .environment("KUBERNETES_SERVICE_HOST", "127.0.0.1")
                 .environment("KUBERNETES_SERVICE_PORT", Integer.toString(api.port()))
@@ -146,6 +151,8 @@ class KubernetesIT {
                                         "-Dswell.replica-host.resources.cpu=2",
                                         "-Dswell.replica-host.resources.memory=1300MiB",
                                         "-Dswell.cluster.state-folder=" + volume(number),
+                                        "-Dswell.http.host=" + address,
+                                        "-Dswell.http.token-file=" + folder.resolve("callers"),
                                         "-Dswell.management.host=" + address,
                                         "-Dswell.management.token-file=" + folder.resolve("tokens")))
                         .toArray(String[]::new))
@@ -157,6 +164,14 @@ class KubernetesIT {
     /** The volume of a pod. A new controller pod gets the volume of the one it replaces. */
     private Path volume(int pod) {
         return folder.resolve("volume-" + pod % 3);
+    }
+
+    private static HttpResponse<String> callSample(String address) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + ":8000/sample"))
+                .header("Authorization", "Bearer " + TOKEN)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"serviceMicros\": 1}"))
+                .build();
+        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     private static HttpResponse<String> get(String address, String path) throws IOException, InterruptedException {
