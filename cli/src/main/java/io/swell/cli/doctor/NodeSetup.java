@@ -11,6 +11,7 @@ import io.swell.node.NodeMain;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.LateTermination;
 import io.swell.shared.config.ClusterSettings;
+import io.swell.shared.config.HttpSettings;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.NodePoolConfig;
@@ -87,6 +88,7 @@ public record NodeSetup(Config config, Optional<String> system) {
                     + " cannot be sent between nodes: add the settings of docs/existing-cluster.md");
         }
         findings.addAll(poolFindings());
+        httpFinding().ifPresent(findings::add);
         LateTermination.problem(artery).ifPresent(findings::add);
         if (roles().contains("replica")) {
             LeavingTime.problem(config).ifPresent(findings::add);
@@ -108,6 +110,29 @@ public record NodeSetup(Config config, Optional<String> system) {
                 .ifPresent(folder -> findings.add("state cannot be saved in " + folder
                         + ": set swell.cluster.state-folder to a folder that this user may write"));
         return findings;
+    }
+
+    private Optional<String> httpFinding() {
+        try {
+            HttpSettings http = HttpSettings.fromConfig(config);
+            SwellSettings settings = SwellSettings.fromConfig(config);
+            if (http.enabled()
+                    && settings.management().enabled()
+                    && http.port() != 0
+                    && http.port() == settings.management().port()) {
+                return Optional.of(
+                        "swell.http and swell.management both have the port " + http.port() + ": change one");
+            }
+            // A file without deployments is that of a node that serves those of others.
+            boolean servesNone = !settings.deployments().isEmpty()
+                    && settings.deployments().stream()
+                            .noneMatch(it -> it.routing().http());
+            return http.enabled() && servesNone
+                    ? Optional.of("swell.http is enabled, but serves none of these deployments: add http = true to one")
+                    : Optional.empty();
+        } catch (InvalidConfiguration reportedElsewhere) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isWritable(Path folder) {

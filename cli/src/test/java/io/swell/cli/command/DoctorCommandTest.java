@@ -72,6 +72,7 @@ class DoctorCommandTest {
             akka.cluster.seed-nodes = ["akka://swell@node1.invalid:1"]      | set akka.remote.artery.canonical.hostname
             akka.cluster.roles = [controller, replicas]                     | has replicas, which Swell does not use: add replica
             akka.cluster.roles = [backend]                                  | has no role of Swell
+            swell { http { enabled = true, port = 0 }, deployments.a {} }   | add http = true
             akka.cluster.downing-provider-class = ""                        | a lost node is never removed
             akka.remote.artery.large-message-destinations = []              | above 256 KiB cannot be sent
             akka.remote.artery.advanced.inbound-lanes = 4                   | inbound-lanes = 1
@@ -103,6 +104,16 @@ class DoctorCommandTest {
         assertThat(findings(file("swell.deployments.shop.replica = 2, akka.cluster.roles = []")))
                 .satisfiesExactly(line -> assertThat(line).contains("has no role of Swell"), line -> assertThat(line)
                         .contains("(nearest: replicas)"));
+    }
+
+    @Test
+    void findsATakenPortOfHttp() throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Path file = file("swell { http { enabled = true, port = %s }, deployment-defaults.http = true }"
+                    .formatted(other.getLocalPort()));
+
+            assertThat(findings(file)).singleElement().asString().contains("swell.http.port must be free");
+        }
     }
 
     @Test
