@@ -12,6 +12,7 @@ import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
+import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.KeyedCalls;
 import io.swell.bench.services.ServiceStreams;
 import java.io.IOException;
@@ -99,6 +100,7 @@ public final class BenchMain {
         benches.put("calls", new Calls());
         benches.put("batches", new Batches());
         benches.put("streams", new ServiceStreams());
+        benches.put("http", new HttpCalls());
         benches.put("keys", new KeyedCalls());
         benches.put("kills", TroubledCalls.KILLS);
         benches.put("failures", TroubledCalls.FAILURES);
