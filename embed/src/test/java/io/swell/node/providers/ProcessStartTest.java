@@ -21,6 +21,7 @@ class ProcessStartTest {
                 """
                 akka.extensions = ["akka.management.cluster.bootstrap.ClusterBootstrap", "com.acme.Tracing"]
                 akka.remote.artery.bind.port = 2552
+                swell.http.enabled = true
                 swell { management.enabled = true, recorder.file = load.rec, replica-host.resources.gpu = 1 }
                 acme.password = "two\\nlines ${ü}"
                 """);
@@ -40,6 +41,7 @@ class ProcessStartTest {
         assertThat(child.hasPath("swell.cluster.state-folder")).isFalse();
         SwellSettings settings = SwellSettings.fromConfig(child);
         assertThat(settings.management().enabled()).isFalse();
+        assertThat(child.getBoolean("swell.http.enabled")).isFalse();
         assertThat(settings.recorder().file()).isEmpty();
         assertThat(settings.replicaHost().nodeId()).isEqualTo("general-1");
         assertThat(settings.replicaHost().resources().amounts())

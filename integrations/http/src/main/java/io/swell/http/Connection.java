@@ -60,7 +60,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
 
     private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 1_024;
     private static final long CHECK_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** How long the rest of a refused request is read: while it keeps coming, and at most. Both as in nginx. */
     private static final long LINGER_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long LONGEST_LINGER_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final SocketChannel channel;
     private final Connections all;
@@ -100,10 +104,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         ChannelInboundHandlerAdapter pace = new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object bytes) {
+                connection.arrived(((ByteBuf) bytes).readableBytes());
                 if (connection.isLast) {
                     ReferenceCountUtil.release(bytes);
                 } else {
-                    connection.arrived(((ByteBuf) bytes).readableBytes());
                     context.fireChannelRead(bytes);
                 }
             }
@@ -152,6 +156,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
             enter(Phase.RECEIVING);
         } else if (phase == Phase.RECEIVING) {
             progressed(bytes);
+        } else if (phase == Phase.CLOSING && System.nanoTime() - waitingSince < LONGEST_LINGER_NANOS) {
+            deadline = System.nanoTime() + LINGER_NANOS;
         }
     }
 
@@ -349,14 +355,17 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
                 }
             }
             case CALLING -> {}
-            case SENDING, STREAMING -> {
-                boolean isInTheWay = now - lastWritten >= Connections.IN_USE_NANOS
-                        && phase == Phase.SENDING
-                        && shared.memory().isShortForResponses();
-                if (phase == Phase.STREAMING && unfinishedWrites == 0 && exchange != null) {
-                    exchange.streamWaits(now - lastWritten);
-                } else if (isLate || isInTheWay) {
+            case SENDING -> {
+                boolean hasStalled = now - lastWritten >= Connections.IN_USE_NANOS;
+                if (isLate || (hasStalled && shared.memory().isShortForResponses())) {
                     channel.close();
+                }
+            }
+            case STREAMING -> {
+                if (unfinishedWrites > 0 && isLate) {
+                    channel.close();
+                } else if (exchange != null) {
+                    exchange.checkStream(unfinishedWrites > 0 ? 0 : now - lastWritten);
                 }
             }
             case CLOSING -> {
@@ -383,8 +392,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         execute(this::check);
     }
 
-    boolean isStreaming() {
-        return phase == Phase.STREAMING;
+    /** Whether a call may still begin or wait for its reply. */
+    boolean needsHandles() {
+        Phase present = phase;
+        return present != Phase.STREAMING && present != Phase.CLOSING;
     }
 
     /** For how long the client has not completed a request, in nanoseconds; 0 while it waits for a response. */

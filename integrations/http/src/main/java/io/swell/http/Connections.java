@@ -69,6 +69,6 @@ final class Connections {
 
     /** Whether only streams are left. Their replicas wait for them. */
     boolean areDrained() {
-        return open.stream().allMatch(Connection::isStreaming);
+        return open.stream().noneMatch(Connection::needsHandles);
     }
 }

@@ -230,10 +230,15 @@ final class Exchange {
         elements.subscribe(stream);
     }
 
-    /** Called regularly while a stream has nothing to send. */
-    void streamWaits(long nanos) {
+    /** Called regularly during a stream, which ends if its token is no longer valid. */
+    void checkStream(long silentNanos) {
         if (stream != null) {
-            stream.waits(nanos);
+            try {
+                shared.guard().checkToken(request.headers());
+                stream.waits(silentNanos);
+            } catch (Problem revoked) {
+                stream.fail(revoked);
+            }
         }
     }
 

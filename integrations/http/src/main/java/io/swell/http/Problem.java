@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.swell.JsonClient;
 import io.swell.handle.RequestFailure;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -81,9 +82,20 @@ final class Problem extends RuntimeException {
                     case REPLICA_LOST -> 502;
                     default -> 503;
                 };
-        Problem problem = new Problem(status, call.failure().message(), call.isRetryable());
+        Problem problem = new Problem(status, detail(call.failure()), call.isRetryable());
         call.retryAfter().ifPresent(time -> problem.with(HttpHeaderNames.RETRY_AFTER, wholeSeconds(time)));
         return problem;
+    }
+
+    /** Why no replica runs is for operators: it may quote the exception of a failed start. */
+    private static String detail(RequestOutcome.Failure failure) {
+        if (failure instanceof RequestOutcome.NotRunning stopped) {
+            return "deployment " + stopped.deployment() + " cannot be called at this node now; swell status says why";
+        } else if (failure instanceof RequestOutcome.Expired late && !late.why().isEmpty()) {
+            return new RequestOutcome.Expired(late.deployment(), late.timeout(), late.begun(), "swell status says why")
+                    .message();
+        }
+        return failure.message();
     }
 
     /** The message of an exception that the service does not declare is not for callers: it may quote queries or secrets. */

@@ -117,17 +117,21 @@ final class StreamResponse implements Flow.Subscriber<String> {
         connection.execute(() -> end(format == Format.EVENTS ? "event: end\ndata: null\n\n" : "", true));
     }
 
-    /** A reader of lines could take the problem for an element, so its response also stays incomplete. */
     @Override
     public void onError(Throwable failure) {
-        String problem = Problem.of(failure).json(requestId);
-        connection.execute(() -> {
-            if (format == Format.EVENTS) {
-                end("event: error\ndata: " + problem + "\n\n", true);
-            } else {
-                end("{\"error\":" + problem + "}\n", false);
-            }
-        });
+        connection.execute(() -> fail(Problem.of(failure)));
+    }
+
+    /** A reader of lines could take the problem for an element, so its response also stays incomplete. */
+    void fail(Problem problem) {
+        if (!isOver && subscription != null) {
+            subscription.cancel();
+        }
+        if (format == Format.EVENTS) {
+            end("event: error\ndata: " + problem.json(requestId) + "\n\n", true);
+        } else {
+            end("{\"error\":" + problem.json(requestId) + "}\n", false);
+        }
     }
 
     private void end(String text, boolean isComplete) {

@@ -44,6 +44,7 @@ class CallsTest {
                 swell.deployments {
                   private {}
                   switched {}
+                  broken { http = true }
                   narrow { http = true, max-ongoing-requests = 1, max-queued-requests = 1 }
                   keyed { http = true, replicas = 4 }
                   asleep { http = true, autoscaling { min-replicas = 0, max-replicas = 1 } }
@@ -208,7 +209,7 @@ class CallsTest {
                 Client second = node.connect()) {
             running.send(request("/narrow/hold", "\"narrow\""));
             probe("narrow").begun.get(45, SECONDS);
-            node.post("/narrow/echo", "\"a\"", "Swell-Timeout: 50ms").isProblem(504, "within");
+            node.post("/narrow/echo", "\"a\"", "Swell-Timeout: 50ms").isProblem(504);
 
             // In either order of arrival, the lower priority loses the only place in the queue.
             first.send(request("/narrow/echo", "\"low\"", "Swell-Priority: low"));
@@ -269,6 +270,14 @@ class CallsTest {
             assertThat(probe("left").cancelled).isNotDone();
         }
         assertThat(probe("left").cancelled.get(30, SECONDS)).isTrue();
+    }
+
+    @Test
+    void keepsTheCauseOfAFailedStartFromCallers() throws IOException {
+        assertThat(node.post("/broken/echo", "\"a\"")
+                        .isProblem(503, "swell status")
+                        .body())
+                .doesNotContain("secret");
     }
 
     @Test

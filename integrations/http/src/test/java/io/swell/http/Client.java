@@ -42,7 +42,8 @@ final class Client implements AutoCloseable {
             assertThat(body).hasLineCount(1);
             assertThat(json().path("status").asInt()).isEqualTo(expected);
             assertThat(json().path("requestId").asText()).isEqualTo(header("X-Request-Id"));
-            assertThat(json().path("detail").asText()).contains(details);
+            assertThat(json().path("detail").asText()).isNotEmpty();
+            Arrays.stream(details).forEach(assertThat(json().path("detail").asText())::contains);
             return this;
         }
 
@@ -139,11 +140,6 @@ final class Client implements AutoCloseable {
             line.append((char) next);
         }
         return line.toString().strip();
-    }
-
-    /** Closes it before the end of its {@code try}. */
-    void leave() throws IOException {
-        socket.close();
     }
 
     @Override

@@ -9,12 +9,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.node.NodeMain;
+import io.swell.node.services.HttpEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** A node whose deployments are all a {@link Shop}. */
+/** A node whose deployments are all a {@link Shop}. That of the name {@code broken} cannot start. */
 record TestNode(Swell swell, MeterRegistry meters) implements AutoCloseable {
 
     static Config config(String more) {
@@ -36,8 +38,19 @@ record TestNode(Swell swell, MeterRegistry meters) implements AutoCloseable {
         NodeBuilder node = Swell.node(config).metrics(meters);
         config.getObject("swell.deployments")
                 .keySet()
-                .forEach(name -> node.service(name, Shop.class, replica -> new Shop.Local()));
+                .forEach(name -> node.service(name, Shop.class, replica -> shop(name)));
         return new TestNode(node.start(), meters);
+    }
+
+    private static Shop shop(String deployment) {
+        if (deployment.equals("broken")) {
+            throw new IllegalStateException("cannot connect with password=secret");
+        }
+        return new Shop.Local();
+    }
+
+    static void check(String more) {
+        HttpEndpoint.check(NodeMain.withDefaults(config(more)));
     }
 
     static void eventually(Callable<Boolean> condition) {

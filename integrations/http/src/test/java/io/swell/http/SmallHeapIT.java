@@ -1,0 +1,137 @@
+package io.swell.http;
+
+import static io.swell.http.Client.headFor;
+import static io.swell.http.Client.request;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.swell.testsupport.ForkedJvm;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** A node with a heap of 96 MB gets all kinds of bad input at once, while another caller goes on calling. */
+class SmallHeapIT {
+
+    private static final Duration LONG = Duration.ofMinutes(2);
+
+    /** Just below the largest body that this heap allows. */
+    private static final int LARGE = 4_000_000;
+
+    static final class Main {
+        private Main() {}
+
+        public static void main(String[] arguments) {
+            System.out.println(
+                    "url=" + TestNode.start("swell.http.client-timeout = 5s").url());
+        }
+    }
+
+    @Test
+    void badInputGetsAStatusAndOneLineWhileOthersAreServed() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (ForkedJvm node = ForkedJvm.of(Main.class)
+                .jvmFlags("-Xmx96m", "-XX:+ExitOnOutOfMemoryError")
+                .start("node")) {
+            URI url = URI.create(node.awaitLine("the URL", LONG, line -> line.startsWith("url="))
+                    .substring(4));
+            AtomicBoolean isOver = new AtomicBoolean();
+            Future<Integer> served = threads.submit(() -> callUntil(isOver, url));
+
+            List<Callable<Integer>> bad = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                bad.add(() -> problem(url, "/shop/buy", "{\"item\": tea}", 400));
+                bad.add(() -> problem(url, "/shop/buy", "{\"item\": \"tea\", \"count\": 1, \"colour\": 1}", 400));
+                bad.add(() -> problem(url, "/shop/buy", "[".repeat(LARGE), 400));
+                bad.add(() -> problem(url, "/shop/buy", "[" + "{},".repeat(LARGE / 3) + "{}]", 400));
+                bad.add(() -> problem(url, "/shop/count", "[[" + "[],".repeat(LARGE / 3) + "[]], 1, 1, true]", 400));
+                bad.add(() -> problem(url, "/shop/text", "1".repeat(LARGE), 400));
+                bad.add(() -> problem(url, "/shop/echo", " ".repeat(30_000_000), 413));
+            }
+            bad.add(() -> tooSlow(url));
+            bad.add(() -> unread(url));
+            for (Future<Integer> each : threads.invokeAll(bad, LONG.toSeconds(), SECONDS)) {
+                assertThat(each).as(node::tail).succeedsWithin(LONG);
+            }
+            isOver.set(true);
+
+            assertThat(served.get(LONG.toSeconds(), SECONDS)).isPositive();
+            assertThat(node.output().all()).noneMatch(line -> line.contains("ERROR") || line.contains("OutOfMemory"));
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static int callUntil(AtomicBoolean isOver, URI url) throws IOException {
+        int calls = 0;
+        try (Client client = new Client(url)) {
+            for (; !isOver.get(); calls++) {
+                assertThat(client.post("/shop/echo", "\"good\"").result().asText())
+                        .isEqualTo("good");
+            }
+        }
+        return calls;
+    }
+
+    /** Sends it again for as long as the other bodies take the memory. */
+    private static int problem(URI url, String path, String body, int status) {
+        byte[] bytes = request(path, body).getBytes(UTF_8);
+        await().atMost(LONG)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(
+                        Duration.ofMillis(200 + ThreadLocalRandom.current().nextInt(400)))
+                .until(() -> {
+                    try (Client client = new Client(url)) {
+                        Client.Response response = client.send(bytes).read();
+                        assertThat(response.body().length()).isLessThan(500);
+                        return response.isProblem(response.status() == 503 ? 503 : status)
+                                        .status()
+                                == status;
+                    }
+                });
+        return status;
+    }
+
+    /** Together they announce 2 GB. */
+    private static int tooSlow(URI url) throws IOException {
+        List<Client> clients = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            clients.add(new Client(url).send(headFor("/shop/echo", LARGE, "Cookie: " + "a".repeat(15_000))));
+        }
+        for (Client client : clients) {
+            try (client) {
+                client.read().isProblem(408, "too slowly");
+            }
+        }
+        return clients.size();
+    }
+
+    /** Asks for 200 MB, and reads only the heads. */
+    private static int unread(URI url) throws IOException {
+        List<Client> clients = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            clients.add(new Client(url));
+            assertThat(clients.get(i)
+                            .send(request("/shop/text", "1000000"))
+                            .readHead()
+                            .status())
+                    .isIn(200, 503);
+        }
+        for (Client client : clients) {
+            client.close();
+        }
+        return clients.size();
+    }
+}
