@@ -15,6 +15,7 @@
 
   <modules>
     <module>bom</module>
+    <module>bom/scala3</module>
     <module>shared</module>
     <module>test-support</module>
     <module>controller-actor</module>

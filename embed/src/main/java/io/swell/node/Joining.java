@@ -48,6 +48,7 @@ public final class Joining {
      */
     public static void requireSeedsNamed(String name, Config config) {
         Toolkit.requireOneBuild(Joining.class.getClassLoader());
+        ScalaBuilds.requireOne();
         Toolkit.requireOwnSettings(config);
         List<String> seeds = config.getStringList("akka.cluster.seed-nodes");
         if (!seeds.isEmpty()

@@ -38,6 +38,7 @@ public final class Libraries {
      * @throws IllegalStateException if that fails; names the versions there are and those that Swell needs
      */
     public static void requireWorking(ActorSystem<?> system) {
+        ScalaBuilds.requireOne();
         require(system, () -> {
             roundTrip(system, new NotableRequests(List.of(), List.of(), List.of()));
             RoutesPiece piece = RoutesPiece.of(

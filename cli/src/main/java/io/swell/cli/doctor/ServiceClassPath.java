@@ -2,6 +2,7 @@ package io.swell.cli.doctor;
 
 import akka.actor.ActorSystem;
 import io.swell.Swell;
+import io.swell.node.ScalaBuilds;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,12 @@ public record ServiceClassPath(URLClassLoader entries) {
         }
         if (!isOfService()) {
             return List.of();
+        }
+        try (URLClassLoader alone = new URLClassLoader(entries.getURLs(), null)) {
+            Optional<String> problem = ScalaBuilds.problemOf(alone);
+            if (problem.isPresent()) {
+                return List.of(problem.get());
+            }
         }
         return has(Swell.class) ? trial() : List.of("the class path has Akka but not Swell: depend on io.swell:swell");
     }
