@@ -25,6 +25,11 @@
       <version>${swell.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-http</artifactId>
+      <version>${swell.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-analysis-common</artifactId>
       <version>9.12.3</version>

@@ -52,6 +52,7 @@ public final class SwellTestKit implements AutoCloseable {
             swell {
               cluster.join-itself = true
               management.port = 0
+              http.port = 0
             }
             """);
 

@@ -32,8 +32,10 @@ final class StreamResponse implements Flow.Subscriber<String> {
             this.after = after;
         }
 
+        /** The one that is named first: generated clients accept all that the OpenAPI document lists. */
         static Format of(String accept) {
-            return accept.toLowerCase(Locale.ROOT).contains(EVENTS.mediaType) ? EVENTS : LINES;
+            String beforeLines = accept.toLowerCase(Locale.ROOT).split(LINES.mediaType, 2)[0];
+            return beforeLines.contains(EVENTS.mediaType) ? EVENTS : LINES;
         }
     }
 

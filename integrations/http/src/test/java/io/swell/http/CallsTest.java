@@ -330,6 +330,12 @@ class CallsTest {
 
             assertThat(client.post("/shop/count", "[\"empty\", 0, 0, false]").body())
                     .isEmpty();
+            assertThat(client.post(
+                                    "/shop/count",
+                                    "[\"both\", 1, 0, false]",
+                                    "Accept: application/x-ndjson, text/event-stream")
+                            .body())
+                    .isEqualTo("\"0\"\n");
             client.post("/shop/count", "[\"none\", -1, 0, false]", EVENTS).isProblem(422, "no numbers left");
         }
     }
