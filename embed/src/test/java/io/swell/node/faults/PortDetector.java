@@ -71,6 +71,11 @@ public final class PortDetector implements FailureDetector {
         return !lost && System.nanoTime() - heardNanos > SILENCE.toNanos();
     }
 
+    /** Pauses the probes. Those that a stalled JVM does not take fill its backlog of 100, and then its port seems closed. */
+    private synchronized void accepted() {
+        heardNanos = System.nanoTime();
+    }
+
     private synchronized void refused() {
         lost |= isSilent();
     }
@@ -83,6 +88,7 @@ public final class PortDetector implements FailureDetector {
                             new InetSocketAddress(
                                     node.getHost().orElseThrow(), node.getPort().orElseThrow()),
                             CONNECT_MILLIS);
+                    accepted();
                 } catch (IOException e) {
                     refused();
                 } finally {
