@@ -18,9 +18,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 class RestartsIT {
 
-    /** Pools that Java and Scala keep for the whole JVM. */
+    /** Pools that Java and Scala keep for the whole JVM, and the client of these tests. */
     private static final Pattern SHARED = Pattern.compile(
-            "ForkJoinPool\\.commonPool.*|CompletableFutureDelayScheduler|scala-execution-context-global.*|process reaper.*");
+            "ForkJoinPool\\.commonPool.*|CompletableFutureDelayScheduler|scala-execution-context-global.*|process reaper.*"
+                    + "|HttpClient-.*");
 
     @Test
     void tenRestartsAtTheSamePortsLeaveNoThreadAndNoPort(@TempDir Path state) {

@@ -6,12 +6,17 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /** Creates and destroys the instances of deployment beans. Thread-safe. */
 final class ReplicaInstances {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaInstances.class);
+    private static final int HINT_DELAY_SECONDS = 10;
     private static final ThreadLocal<ReplicaContext> CREATING = new ThreadLocal<>();
 
     private final ConfigurableListableBeanFactory beans;
@@ -42,9 +47,7 @@ final class ReplicaInstances {
 
     /** Waits until the context has started. */
     Object create(String bean, ReplicaContext replica) {
-        if (!hasStarted.join()) {
-            throw new IllegalStateException("the application has failed to start");
-        }
+        awaitContext(replica);
         CREATING.set(replica);
         try {
             Object instance = beans.getBean(bean);
@@ -52,6 +55,21 @@ final class ReplicaInstances {
             return instance;
         } finally {
             CREATING.remove();
+        }
+    }
+
+    private void awaitContext(ReplicaContext replica) {
+        if (!hasStarted
+                        .copy()
+                        .completeOnTimeout(false, HINT_DELAY_SECONDS, TimeUnit.SECONDS)
+                        .join()
+                && !hasStarted.isDone()) {
+            LOG.info(
+                    "Replica waits until all singletons exist; a bean that calls it while it is created gets no answer. replica={}",
+                    replica.replica());
+        }
+        if (!hasStarted.join()) {
+            throw new IllegalStateException("the application has failed to start");
         }
     }
 
