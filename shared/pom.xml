@@ -76,7 +76,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>WireRoundTripTest,PayloadTest,DeploymentTextTest</test>
+              <test>WireRoundTripTest,PayloadTest,DeploymentTextTest,DeclaredJsonTest</test>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>com.fasterxml.jackson.*:*</classpathDependencyExclude>
               </classpathDependencyExcludes>

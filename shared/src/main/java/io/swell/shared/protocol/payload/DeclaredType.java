@@ -49,7 +49,8 @@ public final class DeclaredType {
                 ? mapper.constructType(
                         MethodType.methodType(type.getRawClass()).wrap().returnType())
                 : type;
-        return mapper.writerFor(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, content));
+        // With writerFor, Jackson 2.13 would write only the fields of the declared type, and none of a subtype.
+        return mapper.writer().forType(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, content));
     }
 
     static Encoded asDeclared(byte[] bytes) {
