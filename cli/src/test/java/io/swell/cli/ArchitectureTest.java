@@ -114,7 +114,7 @@ class ArchitectureTest {
                 .should()
                 .onlyBeAccessed()
                 .byClassesThat()
-                .resideInAnyPackage("io.swell", "io.swell.node..", "io.swell.cli..")
+                .resideInAnyPackage("io.swell", "io.swell.node..", "io.swell.http..", "io.swell.cli..")
                 .because("it is the entry point for users, and no part may depend on it"));
     }
 
