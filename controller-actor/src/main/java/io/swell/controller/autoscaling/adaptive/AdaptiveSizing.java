@@ -170,8 +170,9 @@ public final class AdaptiveSizing {
         long reserve = Math.round(followed.level()) - Math.round(followed.peak().highest());
         return String.format(
                 Locale.ROOT,
-                "sized for %.0f requests at once, the %s%s; a replica starts in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
+                "sized for %.0f %s at once, the %s%s; a replica starts in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
                 followed.level(),
+                Math.round(followed.level()) == 1 ? "request" : "requests",
                 followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour",
                 reserve > 0 ? " plus a reserve of " + reserve : "",
                 coldStart.seconds(),
