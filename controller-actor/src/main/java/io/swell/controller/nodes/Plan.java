@@ -155,7 +155,8 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                     case CLOSED ->
                         host.serves()
                                 ? "its replicas serve until they are replaced"
-                                : "waits for " + host.node().requestsAtRisk() + " requests or jobs to finish";
+                                : "waits for its requests and jobs to finish: "
+                                        + host.node().requestsAtRisk() + " left";
                     case SEALED -> "waits for the provider to end it";
                     case LEAVING -> "it was told to end";
                 });

@@ -119,7 +119,7 @@ class ShrinkingPoolsTest {
         cluster.run(60);
         assertThat(cluster.pool().nodes())
                 .extracting(NodeStatus::why)
-                .contains("waits for 1 requests or jobs to finish");
+                .contains("waits for its requests and jobs to finish: 1 left");
 
         cluster.replaceController();
         assertThat(cluster.run(3_500).hosts()).hasSize(2);
