@@ -23,7 +23,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AccessTest {
+class AccessIT {
 
     private static final String CALLER = "c".repeat(32);
     private static final String OPERATOR = "o".repeat(32);

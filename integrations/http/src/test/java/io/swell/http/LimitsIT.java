@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LimitsTest {
+class LimitsIT {
 
     @Test
     void endsSlowClientsButNotSlowCalls() throws Exception {
