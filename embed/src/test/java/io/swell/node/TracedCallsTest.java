@@ -30,7 +30,9 @@ import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +56,9 @@ class TracedCallsTest {
             }
             """;
 
+    /** The traces that the present test began. Spans of an earlier test may end after it. */
+    private static final Set<String> TRACES = ConcurrentHashMap.newKeySet();
+
     private static final String NO_SPAN = "none";
 
     /** A span processor of the program that fails for some spans. */
@@ -63,6 +68,9 @@ class TracedCallsTest {
 
         @Override
         public void onStart(Context parent, ReadWriteSpan span) {
+            if (!span.getParentSpanContext().isValid()) {
+                TRACES.add(span.getSpanContext().getTraceId());
+            }
             if (span.getName().startsWith(failing)) {
                 throw new IllegalStateException("no room for " + span.getName());
             }
@@ -133,7 +141,7 @@ class TracedCallsTest {
 
     @BeforeEach
     void forget() {
-        SPANS.reset();
+        TRACES.clear();
     }
 
     @Test
@@ -143,7 +151,7 @@ class TracedCallsTest {
         List<SpanData> spans = spans(9);
         SpanData call = named(spans, "call front").get(0);
         SpanData run = named(spans, "run front").get(0);
-        assertThat(spans).extracting(SpanData::getTraceId).containsOnly(call.getTraceId());
+        assertThat(TRACES).containsOnly(call.getTraceId());
         assertThat(call.getParentSpanContext().isValid()).isFalse();
         assertThat(run.getParentSpanId()).isEqualTo(call.getSpanId());
         List<SpanData> calls = named(spans, "call back");
@@ -182,7 +190,7 @@ class TracedCallsTest {
 
         JsonNode failed = workers.await(
                         "/deployments/back/requests",
-                        it -> it.body().path("missing").isEmpty())
+                        it -> !it.body().path("failed").isEmpty())
                 .body()
                 .path("failed")
                 .path(0);
@@ -219,8 +227,11 @@ class TracedCallsTest {
     /** Waits for this many spans; the last ends shortly after the caller has its answer. */
     private static List<SpanData> spans(int expected) {
         return TestProbe.create(callers.system()).awaitAssert(LIMIT, () -> {
-            assertThat(SPANS.getFinishedSpanItems()).hasSize(expected);
-            return SPANS.getFinishedSpanItems();
+            List<SpanData> spans = SPANS.getFinishedSpanItems().stream()
+                    .filter(span -> TRACES.contains(span.getTraceId()))
+                    .toList();
+            assertThat(spans).hasSize(expected);
+            return spans;
         });
     }
 
