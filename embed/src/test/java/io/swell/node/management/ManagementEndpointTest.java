@@ -226,7 +226,11 @@ class ManagementEndpointTest {
             echo.call("hello").toCompletableFuture().get(20, TimeUnit.SECONDS);
         }
 
-        JsonNode waits = node.get("/deployments/echo/requests").body().path("waits");
+        JsonNode waits = node.await(
+                        "/deployments/echo/requests",
+                        it -> !it.body().path("waits").isEmpty())
+                .body()
+                .path("waits");
         assertThat(waits).hasSize(1);
         assertThat(waits.path(0).path("requests").asInt()).isEqualTo(1);
         assertThat(waits.path(0).path("seconds").asInt()).isEqualTo(20);
