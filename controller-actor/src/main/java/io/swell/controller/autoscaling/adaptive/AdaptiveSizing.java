@@ -170,11 +170,12 @@ public final class AdaptiveSizing {
         long reserve = Math.round(followed.level()) - Math.round(followed.peak().highest());
         return String.format(
                 Locale.ROOT,
-                "sized for %.0f %s at once, the %s%s; a replica starts in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
+                "sized for %.0f %s at once, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
                 followed.level(),
                 Math.round(followed.level()) == 1 ? "request" : "requests",
                 followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour",
                 reserve > 0 ? " plus a reserve of " + reserve : "",
+                coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
                 arrivals == 0 ? 0 : 100 * late / arrivals,
                 now < MEMORY_SECONDS ? "since the start" : "in about the last hour",

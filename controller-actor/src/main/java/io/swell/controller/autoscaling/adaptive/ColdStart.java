@@ -19,6 +19,7 @@ final class ColdStart {
     private static final double NOT_MEASURING = -1;
 
     private double seconds = ASSUMED_SECONDS;
+    private boolean isMeasured;
     private double nodeSeconds;
     private double orderedAt = NOT_MEASURING;
     private int replicasThen;
@@ -31,6 +32,7 @@ final class ColdStart {
         }
         if (orderedAt != NOT_MEASURING && interval.replicas() > replicasThen) {
             seconds = Math.min(LONGEST_SECONDS, Math.max(interval.seconds(), now - orderedAt + interval.seconds() / 2));
+            isMeasured = true;
             orderedAt = NOT_MEASURING;
         } else if (!interval.isStarting()) {
             orderedAt = NOT_MEASURING; // the order was withdrawn
@@ -51,11 +53,16 @@ final class ColdStart {
         return Math.min(LONGEST_SECONDS, seconds + nodeSeconds);
     }
 
+    boolean isMeasured() {
+        return isMeasured;
+    }
+
     double replicaSeconds() {
         return seconds;
     }
 
     void restore(double measuredSeconds) {
         seconds = Math.min(LONGEST_SECONDS, measuredSeconds);
+        isMeasured = seconds != ASSUMED_SECONDS; // the saved state has only the number
     }
 }

@@ -120,6 +120,13 @@ class AdaptiveSizingTest {
     }
 
     @Test
+    void theReasonSaysThatAStartWasNotMeasuredYet() {
+        Played played = new Played(WAIT, LATE, SLOTS, 1, 10, 8).play(5, now -> 0);
+
+        assertThat(played.sizing.sentence()).contains("a replica is assumed to start in 12 s");
+    }
+
+    @Test
     void aBurstInTheFirstMinuteIsAWarningToo() {
         double late = LongStream.rangeClosed(1, 20)
                 .mapToDouble(seed -> new Played(0.5, 0.01, 5, 7, 10, seed)
