@@ -175,7 +175,7 @@ final class Exchange {
         } catch (Exception e) {
             throw Problem.of(e);
         }
-        await(reply, this::replied);
+        await(reply, arrived -> replied(target, arrived));
     }
 
     /** Goes on when the stage has completed, and cancels it if the client leaves first. */
@@ -203,7 +203,7 @@ final class Exchange {
                 connection);
     }
 
-    private void replied(JsonClient.Reply reply) {
+    private void replied(Target target, JsonClient.Reply reply) {
         if (reply instanceof JsonClient.Returned returned) {
             send(head(200, JSON), returned.json());
         } else if (reply instanceof JsonClient.Streaming streaming) {
@@ -213,7 +213,7 @@ final class Exchange {
         } else if (reply instanceof JsonClient.Refused refused) {
             fail(Problem.refusal(400, refused.why()));
         } else {
-            fail(Problem.refusal(404, ((JsonClient.UnknownMethod) reply).why()));
+            fail(Problem.refusal(404, target.deployment() + ": " + ((JsonClient.UnknownMethod) reply).why()));
         }
     }
 
