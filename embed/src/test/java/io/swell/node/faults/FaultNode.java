@@ -50,6 +50,7 @@ final class FaultNode {
     private final ActorRef<HandleCommand> handle;
     private final OperationLog log = new OperationLog();
     private final AtomicInteger lanes = new AtomicInteger();
+    private volatile int ordered;
 
     private FaultNode(ActorSystem<Void> system) {
         this.system = system;
@@ -95,13 +96,21 @@ final class FaultNode {
                 system.scheduler()
                         .scheduleAtFixedRate(between, between, () -> addLane(true), system.executionContext());
             } else if (order.startsWith("scale ")) {
-                int replicas = Integer.parseInt(order.substring("scale ".length()));
-                Swell.get(system).orders().scale(DEPLOYMENT, replicas, Optional.empty());
+                ordered = Integer.parseInt(order.substring("scale ".length()));
+                orderUntilAccepted();
             } else if (order.startsWith("stop-as ")) {
                 String[] words = order.split(" ", -1);
                 orderToStop(new Term(Long.parseLong(words[1]), 0), words[2].substring((DEPLOYMENT + "#").length()));
             }
         }
+    }
+
+    /** A controller that has just begun refuses orders, and one that has just ended does not answer. */
+    private void orderUntilAccepted() {
+        Swell.get(system).orders().scale(DEPLOYMENT, ordered, Optional.empty()).exceptionally(refusal -> {
+            system.scheduler().scheduleOnce(PULSE, this::orderUntilAccepted, system.executionContext());
+            return 0;
+        });
     }
 
     private void orderToStop(Term term, String suffix) {
