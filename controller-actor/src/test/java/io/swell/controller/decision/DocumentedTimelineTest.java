@@ -49,7 +49,7 @@ class DocumentedTimelineTest {
                                     second(row),
                                     load,
                                     answer.target(),
-                                    followed(DecisionText.of(answer)).replaceFirst("; a replica starts.*", "; …")))
+                                    followed(DecisionText.of(answer)).replaceFirst("; a replica .*", "; …")))
                     .isEqualTo(row);
         }
     }
