@@ -51,7 +51,7 @@ final class StateHandover {
                         () -> leavesOthersBehind() ? writeAll() : CompletableFuture.completedFuture(Done.done()));
     }
 
-    /** False for a node that was downed: nobody takes its writes. */
+    /** Whether another controller node stays. False if this node was downed, since the others ignore its writes. */
     private boolean leavesOthersBehind() {
         Cluster cluster = Cluster.get(system);
         Member self = cluster.selfMember();

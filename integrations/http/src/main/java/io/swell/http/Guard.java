@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides who may call. Any web page can make its reader's browser post to this machine; the browser names the page in {@code
- * Origin}. A site that lets its own name resolve to this machine (DNS rebinding) is recognized by that name in {@code Host}.
+ * Checks a request's token and its headers {@code Origin} and {@code Host}. The check of {@code Origin} stops web pages of other
+ * sites from calling through a browser. The check of {@code Host} stops DNS rebinding.
  */
 final class Guard {
 

@@ -41,7 +41,7 @@ final class Server implements HttpEndpoint {
     private static final int THREADS =
             Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
 
-    /** The kernel would take megabytes from a stream that nobody reads, and hide the progress of a slow reader. */
+    /** Limits a socket's send buffer. The default grows to megabytes, which hides whether a slow client still reads. */
     private static final int SEND_BUFFER_BYTES = 256 * 1_024;
 
     private static final long DRAIN_POLL_MILLIS = 20;

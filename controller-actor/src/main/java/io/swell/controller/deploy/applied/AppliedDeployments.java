@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * configuration counts until another one is applied, even if files change.
  *
  * <p>It replaces the file's deployment completely, and a removal is an entry too. Taking the newer of the two would
- * compare file times of different nodes; after a merge key by key, nobody could tell what a deployment has without
- * reading both. Only keys that differ from Swell's defaults are kept, so that new defaults take effect. They are kept
+ * depend on the clocks of different nodes. Merging them key by key would spread a deployment's settings over two
+ * places. Only keys that differ from Swell's defaults are kept, so that new defaults take effect. They are kept
  * as JSON, since HOCON could include files of the node that reads it.
  */
 public final class AppliedDeployments {
