@@ -16,4 +16,4 @@ configMapGenerator:
 images:
   - name: swell
     newName: registry.example/swell
-    newTag: 0.3.0-SNAPSHOT
+    newTag: 0.4.0-SNAPSHOT
