@@ -22,6 +22,8 @@
     <module>simulator</module>
     <module>handle-actor</module>
     <module>replica-actor</module>
+    <module>services</module>
+    <module>workers</module>
     <module>embed</module>
     <module>testkit</module>
     <module>page</module>

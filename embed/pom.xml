@@ -26,6 +26,14 @@
       <artifactId>swell-replica-actor</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-services</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-workers</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>

@@ -1,7 +1,7 @@
 package io.swell;
 
 import io.swell.handle.CallOptions;
-import io.swell.node.services.ServiceClient;
+import io.swell.service.client.ServiceClient;
 
 /** What a client from {@link Swell#client} can do besides the methods of its interface. */
 public final class Clients {

@@ -96,6 +96,12 @@ class ArchitectureTest {
     }
 
     @Test
+    void servicesAndWorkersNeedOnlyHandlesAndReplicas() {
+        doesNotDependOn("io.swell.service..", "io.swell.worker..", "io.swell.controller..", "io.swell.node..");
+        doesNotDependOn("io.swell.worker..", "io.swell.service..", "io.swell.controller..", "io.swell.node..");
+    }
+
+    @Test
     void scalingDecisionsAndFleetDoNotDependOnEachOther() {
         doesNotDependOn("io.swell.controller.autoscaling..", "io.swell.controller.fleet..", "io.swell.controller");
         doesNotDependOn("io.swell.controller.decision..", "io.swell.controller.fleet..", "io.swell.controller");

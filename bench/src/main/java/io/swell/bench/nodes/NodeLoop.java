@@ -71,7 +71,7 @@ public final class NodeLoop implements Bench {
             }
             """;
 
-    private final CallCounts calls = new CallCounts();
+    private final CountedCalls calls = new CountedCalls();
     private double targetSeconds;
     private double neededSeconds;
 

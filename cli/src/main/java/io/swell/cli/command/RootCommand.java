@@ -23,7 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         sortOptions = false,
         subcommands = {
             DemoCommand.class,
-            NodeCommand.class,
+            RunNodeCommand.class,
             ApplyCommand.class,
             OperatorCommand.Status.class,
             OperatorCommand.Explain.class,

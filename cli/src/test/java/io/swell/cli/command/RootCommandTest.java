@@ -263,7 +263,7 @@ class RootCommandTest {
                 .parseArgs(("node " + flags).split(" "))
                 .asCommandLineList()
                 .get(1);
-        Config config = node.<NodeCommand>getCommand().configuration();
+        Config config = node.<RunNodeCommand>getCommand().configuration();
 
         assertThat(config.getString("akka.remote.artery.canonical.hostname")).isEqualTo("h");
         assertThat(config.getInt("akka.remote.artery.canonical.port")).isZero();

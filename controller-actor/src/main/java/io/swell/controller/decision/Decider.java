@@ -10,8 +10,8 @@ import io.swell.controller.decision.Decision.Basis;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Load;
 import io.swell.controller.decision.Decision.Wanted;
+import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
-import io.swell.controller.decision.Outcome.Memory;
 import io.swell.shared.input.ShortText;
 
 /**
@@ -73,7 +73,7 @@ final class Decider {
         return new AutoscalingContext(rules.config(), rules.slots(), seen, load.ongoing(), ongoing, current);
     }
 
-    Outcome decide() {
+    Evaluation decide() {
         if (!seen.coverage().hasReports()) {
             return hold(DecisionReason.NO_REPORTS, ScalingDelay.NONE);
         }
@@ -106,7 +106,7 @@ final class Decider {
     }
 
     /** Without a delay. Few policies can say how many the waiting requests need. */
-    private Outcome startFirst() {
+    private Evaluation startFirst() {
         int first = Math.max(rules.factors().first(), memory.replicas());
         if (policy.sizesColdStart() && ask(load.ongoing()) == DecisionReason.AS_WANTED) {
             first = Math.max(first, wanted);
@@ -147,7 +147,7 @@ final class Decider {
         return Integer.compare(rules.bounds().clamp(wanted), current);
     }
 
-    private Outcome stay() {
+    private Evaluation stay() {
         return seen.running() == 0
                 ? hold(DecisionReason.NOTHING_RUNS, wanted > 0 ? memory.delay() : ScalingDelay.NONE)
                 : hold(boundOr(DecisionReason.ENOUGH), ScalingDelay.NONE);
@@ -194,7 +194,7 @@ final class Decider {
         return answer;
     }
 
-    private Outcome afterDelay(int direction) {
+    private Evaluation afterDelay(int direction) {
         long now = seen.nowMicros();
         boolean isMore = direction > 0;
         // the last replica has its own delay with every policy
@@ -230,15 +230,15 @@ final class Decider {
         return wanted < rules.bounds().lower() ? DecisionReason.AT_MINIMUM : otherwise;
     }
 
-    private Outcome hold(DecisionReason reason, ScalingDelay next) {
+    private Evaluation hold(DecisionReason reason, ScalingDelay next) {
         return decision(current, current == memory.replicas() ? reason : DecisionReason.OUT_OF_BOUNDS, next);
     }
 
-    private Outcome scaleTo(int replicas, DecisionReason reason, ScalingDelay next) {
+    private Evaluation scaleTo(int replicas, DecisionReason reason, ScalingDelay next) {
         return decision(rules.bounds().clamp(replicas), reason, next);
     }
 
-    private Outcome decision(int target, DecisionReason reason, ScalingDelay next) {
+    private Evaluation decision(int target, DecisionReason reason, ScalingDelay next) {
         int before = memory.replicas();
         Basis basis = new Basis(
                 seen.nowMicros(),
@@ -253,7 +253,7 @@ final class Decider {
                 queue);
         boolean isSame = target == before && next.equals(memory.delay());
         Memory continued = isSame ? memory : new Memory(target, next, memory.recentPeak());
-        return new Outcome(
+        return new Evaluation(
                 new Decision(before, target, reason, basis, null), continued, dueMicros(reason, target != before));
     }
 

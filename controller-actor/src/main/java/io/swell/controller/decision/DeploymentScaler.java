@@ -4,8 +4,8 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
-import io.swell.controller.decision.Outcome.Memory;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
@@ -120,7 +120,7 @@ public final class DeploymentScaler {
         if (seen.coverage().hasReports()) {
             policy.watch(decider.context(load.ongoing()));
         }
-        Outcome decided = decider.decide();
+        Evaluation decided = decider.decide();
         if (memory.recentPeak() != null) {
             int wanted = now.bounds().clamp(decided.decision().basis().wanted().replicas());
             memory.recentPeak().record(seen.nowMicros(), wanted);
@@ -129,7 +129,7 @@ public final class DeploymentScaler {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Outcome outcome = overrides.apply(decided, target, bottleneck.limit());
+        Evaluation outcome = overrides.apply(decided, target, bottleneck.limit());
         Decision decision = outcome.decision();
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));

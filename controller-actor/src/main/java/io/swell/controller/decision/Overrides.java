@@ -105,8 +105,8 @@ final class Overrides {
      * @param target replicas the deployment has so far
      * @param limit null unless replicas are limited because of a bottleneck
      */
-    Outcome apply(Outcome decided, int target, @Nullable Limit limit) {
-        Outcome outcome = fallBack(decided);
+    Evaluation apply(Evaluation decided, int target, @Nullable Limit limit) {
+        Evaluation outcome = fallBack(decided);
         Decision decision = outcome.decision();
         long now = decision.atMicros();
         ScalingOrder held = order(now);
@@ -124,7 +124,7 @@ final class Overrides {
     }
 
     /** The policy goes on from its own target, so that replicas return without a delay when the limit rises. */
-    private Outcome within(@Nullable Limit limit, Outcome outcome, int target) {
+    private Evaluation within(@Nullable Limit limit, Evaluation outcome, int target) {
         Decision decision = outcome.decision();
         int most = limit == null ? Integer.MAX_VALUE : scheduled.bounds().clamp(limit.replicas());
         if (limit == null || decision.target() <= most || decision.reason() == DecisionReason.FALLBACK) {
@@ -139,7 +139,7 @@ final class Overrides {
         return outcome.with(decision.override(reason, target, most, new Overridden(decision, "", 0)));
     }
 
-    private Outcome fallBack(Outcome outcome) {
+    private Evaluation fallBack(Evaluation outcome) {
         Decision decided = outcome.decision();
         FallbackConfig fallback = rules.config().overlays().fallback().orElse(null);
         if (fallback == null

@@ -78,13 +78,13 @@ public final class ManagementEndpoint {
         AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
         ManagementRoutes routes = new ManagementRoutes(
                 system, settings, access, client, new CallRoutes(system, process, client, newHandle), parts);
-        Connections connections = new Connections(routes::answer);
+        IdleConnections connections = new IdleConnections(routes::answer);
         String host = settings.host().replaceAll("[\\[\\]]", "");
         CompletionStage<URI> url = Http.get(system)
                 .newServerAt(host, settings.port())
                 .withSettings(serverSettings(system, settings))
                 .bindFlow(Flow.fromMaterializer(
-                        (materializer, attributes) -> connections.open(Connections.FIRST_REQUEST_TIMEOUT)))
+                        (materializer, attributes) -> connections.open(IdleConnections.FIRST_REQUEST_TIMEOUT)))
                 .thenApply(binding -> {
                     closeLast(system, binding);
                     return settings.withPort(binding.localAddress().getPort()).url();
@@ -112,7 +112,7 @@ public final class ManagementEndpoint {
 
     /** Request timeout: longer than the controller may take, so that its silence can still be answered with 503. */
     private static ServerSettings serverSettings(ActorSystem<?> system, ManagementSettings settings) {
-        long seconds = 2 * Connections.FIRST_REQUEST_TIMEOUT.toSeconds()
+        long seconds = 2 * IdleConnections.FIRST_REQUEST_TIMEOUT.toSeconds()
                 + settings.controllerTimeout().toSeconds();
         return ServerSettings.create(ConfigFactory.parseMap(Map.of(
                         "akka.http.server.max-connections",

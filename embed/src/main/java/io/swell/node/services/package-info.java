@@ -1,4 +1,4 @@
-/** Internal. Clients of services, which turn calls of methods into calls of a handle. */
+/** Internal. Starts the HTTP port, if its module is on the class path. */
 @NullMarked
 package io.swell.node.services;
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds and removes the pods of a Deployment, without the right to create or delete pods. To remove one, it gives the pod the lowest
- * deletion cost, waits until the ReplicaSet is certain to choose it ({@link Workload#obstacle}), and lowers the count.
+ * deletion cost, waits until the ReplicaSet is certain to choose it ({@link DeploymentPods#obstacle}), and lowers the count.
  */
 public final class KubernetesProvider implements NodeProvider {
 
@@ -73,7 +73,7 @@ public final class KubernetesProvider implements NodeProvider {
 
     @Override
     public NodeListing list() throws IOException, InterruptedException {
-        Workload workload = read();
+        DeploymentPods workload = read();
         List<Node> nodes = workload.pods().stream()
                 .map(pod -> new Node(pod.name(), stateOf(pod), pod.problem()))
                 .toList();
@@ -116,7 +116,7 @@ public final class KubernetesProvider implements NodeProvider {
 
     @Override
     public void cancelOrders(int count) throws IOException, InterruptedException {
-        Workload workload = read();
+        DeploymentPods workload = read();
         int lowest = Math.max(count, workload.active().size());
         // Without a failure the pods are being created, and during a rollout a running one could go.
         if (lowest < workload.replicas() && !workload.problem().isEmpty() && !workload.rollsOut()) {
@@ -126,7 +126,7 @@ public final class KubernetesProvider implements NodeProvider {
 
     @Override
     public void remove(String id) throws IOException, InterruptedException {
-        Workload workload = read();
+        DeploymentPods workload = read();
         Optional<Pod> victim =
                 workload.active().stream().filter(pod -> pod.name().equals(id)).findFirst();
         if (victim.isEmpty()) {
@@ -147,7 +147,7 @@ public final class KubernetesProvider implements NodeProvider {
     }
 
     /** Orders for pods that are stuck or were never created are cancelled too, since the ReplicaSet would drop them first. */
-    private void reduce(Workload workload, List<Pod> leaving, Removal removal)
+    private void reduce(DeploymentPods workload, List<Pod> leaving, Removal removal)
             throws IOException, InterruptedException {
         List<String> names = leaving.stream().map(Pod::name).toList();
         if (correctMarks(workload, leaving)) {
@@ -161,7 +161,7 @@ public final class KubernetesProvider implements NodeProvider {
     }
 
     /** A pod that was given up may have joined after all, and must lose its mark. Returns whether a mark was changed. */
-    private boolean correctMarks(Workload workload, List<Pod> leaving) throws IOException, InterruptedException {
+    private boolean correctMarks(DeploymentPods workload, List<Pod> leaving) throws IOException, InterruptedException {
         boolean changed = false;
         for (Pod pod : workload.active()) {
             boolean leaves = leaving.contains(pod);
@@ -184,10 +184,10 @@ public final class KubernetesProvider implements NodeProvider {
         annotate(id, annotations);
     }
 
-    private Workload read() throws IOException, InterruptedException {
+    private DeploymentPods read() throws IOException, InterruptedException {
         JsonNode deployment = readDeployment();
-        String selector = URLEncoder.encode(Workload.selectorOf(deployment), StandardCharsets.UTF_8);
-        return Workload.of(deployment, api().get(path("/api/v1", "pods?labelSelector=" + selector)));
+        String selector = URLEncoder.encode(DeploymentPods.selectorOf(deployment), StandardCharsets.UTF_8);
+        return DeploymentPods.of(deployment, api().get(path("/api/v1", "pods?labelSelector=" + selector)));
     }
 
     private JsonNode readDeployment() throws IOException, InterruptedException {

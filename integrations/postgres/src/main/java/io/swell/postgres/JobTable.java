@@ -160,7 +160,7 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
         return "(now() + " + millis + " * interval '1 millisecond')::" + type("run_at");
     }
 
-    /** The condition for rows that are due, and whose lease is not kept by an advisory lock; see {@link Leases}. */
+    /** The condition for rows that are due, and whose lease is not kept by an advisory lock; see {@link RowLeases}. */
     String due(long leaseMillis) {
         return """
                 done_at IS NULL AND run_at <= now() AND (attempts = 0 OR hashtext(id::text) NOT IN (

@@ -126,7 +126,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
 
     private boolean isClosed;
 
-    private record Consumer(ReservedConnection reserved, Leases leases) {}
+    private record Consumer(ReservedConnection reserved, RowLeases leases) {}
 
     /** A queue with a lease of 30 s and five attempts. */
     public PostgresQueue(DataSource database, String table) {
@@ -241,7 +241,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         }
     }
 
-    private Job leased(ResultSet row, Leases leases) throws SQLException {
+    private Job leased(ResultSet row, RowLeases leases) throws SQLException {
         Map<String, @Nullable Object> columns = new LinkedHashMap<>();
         for (int i = 0; i < config.columns().size(); i++) {
             columns.put(config.columns().get(i), value(row, Statements.FIRST_OWN_COLUMN + i));
@@ -296,13 +296,13 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     @Override
     public void doneAll(List<Job> jobs) throws SQLException {
         Transaction done = known().done();
-        String[] keys = Leases.keys(jobs);
+        String[] keys = RowLeases.keys(jobs);
         try (Borrowed connection = Borrowed.from(database)) {
-            connection.query(done, row -> true, keys, Leases.attempts(jobs), keys);
+            connection.query(done, row -> true, keys, RowLeases.attempts(jobs), keys);
         }
-        Leases leases = consumer().leases();
+        RowLeases leases = consumer().leases();
         for (Job job : jobs) {
-            Leases.Lease lease = leases.end(job);
+            RowLeases.Lease lease = leases.end(job);
             if (lease != null) {
                 lookahead.ended(lease.takenNanos(), System.nanoTime());
             }
@@ -312,10 +312,10 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     @Override
     public void failed(Job job, Throwable cause) throws SQLException {
         String sql = known().fail();
-        Leases leases = consumer().leases();
+        RowLeases leases = consumer().leases();
         String error = ShortText.of(cause.toString().replace('\0', ' '), LONGEST_ERROR);
         long pause = config.backoff().after(job.attempt()).toMillis();
-        Leases.Lease lease = leases.stopRenewing(job);
+        RowLeases.Lease lease = leases.stopRenewing(job);
         String until = lease == null ? null : lease.until();
         String wanted = lease == null ? null : lease.wanted();
         try {
@@ -337,10 +337,10 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         }
         Consumer self = consumer();
         String sql = known().release();
-        String[] keys = Leases.keys(jobs);
+        String[] keys = RowLeases.keys(jobs);
         jobs.forEach(self.leases()::stopRenewing);
         try {
-            self.reserved().use(connection -> connection.query(sql, row -> true, keys, Leases.attempts(jobs), keys));
+            self.reserved().use(connection -> connection.query(sql, row -> true, keys, RowLeases.attempts(jobs), keys));
         } finally {
             for (Job job : jobs) {
                 self.leases().end(job);
@@ -380,7 +380,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     private synchronized Consumer consumer() {
         if (consumer == null) {
             ReservedConnection reserved = ReservedConnection.join(database, user);
-            consumer = new Consumer(reserved, new Leases(reserved, config.leaseMillis()));
+            consumer = new Consumer(reserved, new RowLeases(reserved, config.leaseMillis()));
             if (isClosed) {
                 reserved.leave(user);
             }

@@ -3,7 +3,7 @@ package io.swell.http.openapi;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.shared.protocol.payload.JsonSchemas;
+import io.swell.shared.json.JsonSchemas;
 import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.JsonDescription.Declared;
 import io.swell.shared.protocol.service.JsonDescription.Method;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.shared.protocol.payload.JsonSchemas;
+import io.swell.shared.json.JsonSchemas;
 import io.swell.shared.protocol.service.JsonDescription;
 import java.util.List;
 import java.util.Map;

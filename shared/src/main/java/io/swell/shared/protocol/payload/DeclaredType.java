@@ -44,7 +44,7 @@ public final class DeclaredType {
      * Writes an {@link AtomicReference} to a value of this type, which adds nothing to the output. For a value at the root, Jackson
      * would forget the type arguments of a sealed type.
      */
-    static ObjectWriter writerOfReference(ObjectMapper mapper, JavaType type) {
+    public static ObjectWriter writerOfReference(ObjectMapper mapper, JavaType type) {
         JavaType content = type.isPrimitive()
                 ? mapper.constructType(
                         MethodType.methodType(type.getRawClass()).wrap().returnType())

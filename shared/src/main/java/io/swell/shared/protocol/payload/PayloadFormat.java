@@ -144,7 +144,7 @@ public final class PayloadFormat implements Extension {
     }
 
     /** A new mapper that reads and writes the fields of the application's objects. */
-    ObjectMapper mapperOfFields(JsonFactory format) {
+    public ObjectMapper mapperOfFields(JsonFactory format) {
         return JacksonObjectMapperProvider.get(system)
                 .create("swell-payload", Optional.of(format))
                 .registerModule(
@@ -355,7 +355,7 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Refs to actors and streams are encoded and decoded with their actor system. */
-    <T extends @Nullable Object> T attempt(String what, Callable<T> action) throws NotSerializableException {
+    public <T extends @Nullable Object> T attempt(String what, Callable<T> action) throws NotSerializableException {
         try {
             return Serialization$.MODULE$.withTransportInformation(system, () -> {
                 try {

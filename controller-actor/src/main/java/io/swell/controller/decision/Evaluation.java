@@ -1,0 +1,30 @@
+package io.swell.controller.decision;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A decision, and how to go on from it. Only the decision is remembered for operators.
+ *
+ * @param dueMicros when to decide again though nothing happens; {@link Long#MAX_VALUE} for never
+ */
+record Evaluation(Decision decision, Memory memory, long dueMicros) {
+
+    /**
+     * What the next decision continues from.
+     *
+     * @param replicas decided last; not the target where a budget has less room or the deployment only recommends
+     * @param delay since when another number has been wanted
+     * @param recentPeak null without {@code downscale-to-recent-peak}
+     */
+    record Memory(int replicas, ScalingDelay delay, @Nullable RecentPeak recentPeak) {}
+
+    /** Another decision takes its place, and the next one continues from the same memory. */
+    Evaluation with(Decision other) {
+        return new Evaluation(other, memory, dueMicros);
+    }
+
+    /** Another decision takes its place, and the next one continues from its target. */
+    Evaluation continuedFrom(Decision other, ScalingDelay delay) {
+        return new Evaluation(other, new Memory(other.target(), delay, memory.recentPeak()), dueMicros);
+    }
+}

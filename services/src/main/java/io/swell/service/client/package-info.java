@@ -1,0 +1,5 @@
+/** Internal. Clients of services, which turn calls of methods into calls of a handle. */
+@NullMarked
+package io.swell.service.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,235 @@
+package io.swell.service.running;
+
+import akka.actor.typed.ActorSystem;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestContext;
+import io.swell.replica.TryAgain;
+import io.swell.replica.running.MethodHandler;
+import io.swell.service.HealthCheck;
+import io.swell.service.ServiceMethod;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.input.Failures;
+import io.swell.shared.input.ShortText;
+import io.swell.shared.json.PayloadJson;
+import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.UnreadableRequest;
+import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.shared.timer.SameThread;
+import io.swell.shared.transport.OutgoingStream;
+import java.io.NotSerializableException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The handler of a service's replica: calls the method that a request names. */
+final class ServiceHandler implements MethodHandler {
+
+    /** Makes the response to one call, in the form that its caller used. */
+    interface Responses {
+        Object returned(@Nullable Object value) throws NotSerializableException;
+
+        /** For an exception that the method declares as this type. */
+        Object threw(Throwable failure, Class<?> type) throws NotSerializableException;
+    }
+
+    private record ToClient(MethodFormat method, ActorSystem<?> system) implements Responses {
+        @Override
+        public Object returned(@Nullable Object value) {
+            return method.method().kind() == ServiceMethod.Kind.STREAM
+                    ? method.stream(OutgoingStream.publisherOf(value, system))
+                    : method.returned(value);
+        }
+
+        @Override
+        public Object threw(Throwable failure, Class<?> type) {
+            return method.exceptions().takeApart(failure, type);
+        }
+    }
+
+    private static final int LONGEST_NAME = 128;
+
+    private final ServiceFormat format;
+    private final Object service;
+    private final AutoCloseable closing;
+    private final ReplicaContext replica;
+    private final MethodThreads threads;
+    private final Map<MethodFormat, MethodJson> inJson = new ConcurrentHashMap<>();
+
+    ServiceHandler(ServiceFormat format, Object service, AutoCloseable closing, ReplicaContext replica) {
+        this.format = format;
+        this.service = service;
+        this.closing = closing;
+        this.replica = replica;
+        this.threads = new MethodThreads(replica);
+    }
+
+    @Override
+    public Object service() {
+        return service;
+    }
+
+    @Override
+    public CompletionStage<Object> handle(Object request, RequestContext context) throws UnreadableRequest {
+        if (request instanceof ServiceCall call) {
+            return fromClient(call, context);
+        } else if (request instanceof JsonMethodCall named) {
+            MethodFormat method = format.method(named.method());
+            return method == null ? unknown(hasNo(named.method())) : fromJson(method, named.call(), context);
+        } else if (request.equals(JsonCall.DESCRIPTION)) {
+            List<ServiceMethod> methods =
+                    format.methods().stream().map(MethodFormat::method).toList();
+            return CompletableFuture.completedFuture(ServiceSchemas.of(methods, PayloadJson.get(replica.system()))
+                    .asReply());
+        } else if (request instanceof JsonCall call) {
+            return format.methods().size() == 1
+                    ? fromJson(format.methods().iterator().next(), call, context)
+                    : unknown("it is a service; name one of its methods: " + format.names());
+        }
+        throw new UnreadableRequest(
+                "it is a service with the methods " + format.names() + "; call it through Swell.client, not a handle");
+    }
+
+    /** A method that this version lacks is declined: during an upgrade another replica may have it. */
+    private CompletionStage<Object> fromClient(ServiceCall call, RequestContext context) throws UnreadableRequest {
+        MethodFormat method = format.method(call.method());
+        if (method == null) {
+            throw new TryAgain(hasNo(call.method()));
+        }
+        int expected = method.method().parameters().size();
+        if (call.arguments().size() != expected) {
+            throw new TryAgain("its method %s takes %d arguments, not %d"
+                    .formatted(call.method(), expected, call.arguments().size()));
+        }
+        try {
+            return run(method, method.arguments(call), new ToClient(method, replica.system()), context);
+        } catch (NotSerializableException e) {
+            throw new UnreadableRequest(e);
+        }
+    }
+
+    /** Wrong JSON is answered and does not fail: a caller's typing error must not count against a replica. */
+    private CompletionStage<Object> fromJson(MethodFormat method, JsonCall call, RequestContext context) {
+        MethodJson json = inJson.computeIfAbsent(method, it -> new MethodJson(it, replica.system()));
+        if (call.equals(JsonCall.EXAMPLES)) {
+            return CompletableFuture.completedFuture(json.examples());
+        } else if (method.method().kind() == ServiceMethod.Kind.STREAM && !call.readsStreams()) {
+            return CompletableFuture.completedFuture(
+                    new JsonCall.Reply("", method.method() + " returns a stream, " + JsonCall.NO_STREAMS));
+        }
+        try {
+            return run(method, json.arguments(call), json, context);
+        } catch (BadInput e) {
+            return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
+        }
+    }
+
+    private static CompletionStage<Object> unknown(String why) {
+        return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(why));
+    }
+
+    private String hasNo(String method) {
+        return "it has no method " + ShortText.of(method, LONGEST_NAME) + "; its methods are " + format.names();
+    }
+
+    private CompletionStage<Object> run(
+            MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext context) {
+        Invocation invocation = new Invocation(method, arguments, responses);
+        if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
+            threads.execute(() -> context.within(() -> invocation.runUnless(context.isAbandoned())));
+        } else {
+            invocation.run();
+        }
+        return invocation.response;
+    }
+
+    /** One call of a method. */
+    private final class Invocation {
+
+        private final CompletableFuture<Object> response = new CompletableFuture<>();
+        private final MethodFormat method;
+        private final @Nullable Object[] arguments;
+        private final Responses responses;
+
+        Invocation(MethodFormat method, @Nullable Object[] arguments, Responses responses) {
+            this.method = method;
+            this.arguments = arguments;
+            this.responses = responses;
+        }
+
+        /** Returns whether the method ran. */
+        boolean runUnless(boolean isAbandoned) {
+            if (isAbandoned) {
+                end(null, new TryAgain("its caller gave up while it waited for a thread"));
+            } else {
+                run();
+            }
+            return !isAbandoned;
+        }
+
+        void run() {
+            try {
+                Object result = method.method().method().invoke(service, arguments);
+                if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
+                    end(result, null);
+                } else if (result instanceof CompletionStage<?> stage) {
+                    stage.handleAsync(this::end, SameThread.INSTANCE);
+                } else {
+                    end(null, new NullPointerException(method.method() + " returned null instead of a stage"));
+                }
+            } catch (InvocationTargetException e) {
+                end(null, e.getCause());
+            } catch (Throwable e) {
+                end(null, e);
+            }
+        }
+
+        private boolean end(@Nullable Object result, @Nullable Throwable failure) {
+            try {
+                if (failure == null) {
+                    return response.complete(responses.returned(result));
+                }
+                Throwable thrown = Failures.unwrap(failure);
+                Optional<Class<?>> declared = method.exceptions().asAnswer(thrown);
+                return declared.isPresent()
+                        ? response.complete(responses.threw(thrown, declared.get()))
+                        : response.completeExceptionally(thrown);
+            } catch (Throwable e) {
+                return response.completeExceptionally(e);
+            }
+        }
+    }
+
+    @Override
+    public boolean hasCheck() {
+        return service instanceof HealthCheck;
+    }
+
+    @Override
+    public CompletionStage<Void> check() {
+        CompletableFuture<Void> checked = new CompletableFuture<>();
+        threads.execute(() -> {
+            try {
+                if (service instanceof HealthCheck health) {
+                    health.check();
+                }
+                checked.complete(null);
+            } catch (Throwable e) {
+                checked.completeExceptionally(e);
+            }
+        });
+        return checked;
+    }
+
+    @Override
+    public CompletionStage<Void> stop() throws Exception {
+        threads.interruptAll();
+        closing.close();
+        return CompletableFuture.completedFuture(null);
+    }
+}

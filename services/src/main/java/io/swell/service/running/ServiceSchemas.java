@@ -1,0 +1,90 @@
+package io.swell.service.running;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.service.ServiceMethod;
+import io.swell.service.ServiceMethod.Parameter;
+import io.swell.shared.json.JsonSchemas;
+import io.swell.shared.json.PayloadJson;
+import io.swell.shared.protocol.service.JsonDescription;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes what {@link MethodJson} reads and writes. */
+public final class ServiceSchemas {
+
+    private final JsonSchemas schemas;
+
+    private ServiceSchemas(JsonSchemas schemas) {
+        this.schemas = schemas;
+    }
+
+    public static JsonDescription of(List<ServiceMethod> methods, PayloadJson json) {
+        ServiceSchemas service = new ServiceSchemas(json.schemas());
+        return new JsonDescription(methods.stream().map(service::method).toList(), service.schemas.definitions());
+    }
+
+    private JsonDescription.Method method(ServiceMethod method) {
+        ObjectNode result = schemas.of(method.resultType());
+        return new JsonDescription.Method(
+                method.name(),
+                request(method),
+                !method.parameters().stream().allMatch(Parameter::isOptional),
+                mayReturnNull(method) ? JsonSchemas.orNull(result) : result,
+                method.kind() == ServiceMethod.Kind.STREAM,
+                method.isIdempotent(),
+                method.exceptions().stream()
+                        .flatMap(DeclaredExceptions::withPermitted)
+                        .filter(type -> !DeclaredExceptions.isOfJava(type) && !Modifier.isAbstract(type.getModifiers()))
+                        .distinct()
+                        .map(this::exception)
+                        .toList());
+    }
+
+    private @Nullable ObjectNode request(ServiceMethod method) {
+        List<Parameter> parameters = method.parameters();
+        if (parameters.size() < 2) {
+            return parameters.isEmpty() ? null : parameter(parameters.get(0));
+        }
+        ObjectNode byName = JsonSchemas.typed("object");
+        parameters.forEach(it -> JsonSchemas.addField(byName, it.name(), parameter(it), !it.isOptional()));
+        String id = method.method().getDeclaringClass().getName() + "." + method.name() + "Request";
+        schemas.definitions().set(id, byName);
+        return byName.objectNode().put("$ref", id);
+    }
+
+    private ObjectNode parameter(Parameter parameter) {
+        ObjectNode schema = schemas.of(parameter.type());
+        return parameter.isOptional() ? JsonSchemas.orNull(schema) : schema;
+    }
+
+    private static boolean mayReturnNull(ServiceMethod method) {
+        AnnotatedType returned = method.method().getAnnotatedReturnType();
+        Stream<Annotation[]> annotations = method.kind() == ServiceMethod.Kind.BLOCKING
+                ? Stream.of(method.method().getAnnotations(), returned.getAnnotations())
+                : returned instanceof AnnotatedParameterizedType stage
+                        ? Stream.<Annotation[]>of(stage.getAnnotatedActualTypeArguments()[0].getAnnotations())
+                        : Stream.empty();
+        return annotations
+                .flatMap(Arrays::stream)
+                .anyMatch(it -> it.annotationType().getSimpleName().equals("Nullable"));
+    }
+
+    private JsonDescription.Declared exception(Class<?> type) {
+        ObjectNode fields = JsonSchemas.typed("object");
+        DeclaredExceptions.fieldsOf(type).forEach(field -> {
+            ObjectNode schema = schemas.of(field.getGenericType());
+            JsonSchemas.addField(
+                    fields,
+                    field.getName(),
+                    field.getType().isPrimitive() ? schema : JsonSchemas.orNull(schema),
+                    false);
+        });
+        return new JsonDescription.Declared(type.getName(), type.getSimpleName(), fields);
+    }
+}

@@ -1,0 +1,5 @@
+/** Internal. Reads and writes JSON for callers outside of the cluster, and describes it by schemas and examples. */
+@NullMarked
+package io.swell.shared.json;
+
+import org.jspecify.annotations.NullMarked;
