@@ -14,7 +14,7 @@ public final class CostText {
 
     private CostText() {}
 
-    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h, 38 % less than a fixed fleet of 5 nodes (8.50)}. */
+    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h, 38 % less than its own peak of 5 nodes (8.50)}. */
     public static String sentence(Usage usage) {
         String paid = amount(usage.paid().nodeSeconds() / 3_600) + " node-hours"
                 + (isPriced(usage) ? " for " + price(usage.paid().price()) : "") + " in " + time(usage.seconds());
@@ -23,7 +23,7 @@ public final class CostText {
         }
         long saved = Math.round(
                 100 * (1 - usage.paid().nodeSeconds() / usage.fixedFleet().nodeSeconds()));
-        return paid + ", " + (saved > 0 ? saved + " % less than" : "as much as") + " a " + fixedFleet(usage)
+        return paid + ", " + (saved > 0 ? saved + " % less than" : "as much as") + " " + fixedFleet(usage)
                 + (isPriced(usage) ? " (" + price(usage.fixedFleet().price()) + ")" : "");
     }
 
@@ -64,7 +64,7 @@ public final class CostText {
     }
 
     private static String fixedFleet(Usage usage) {
-        return "fixed fleet of " + nodes(usage.peakNodes());
+        return "its own peak of " + nodes(usage.peakNodes());
     }
 
     private static boolean isPriced(Usage usage) {

@@ -22,7 +22,7 @@ class PoolTextTest {
     void statusHasTheCostAndTheTroublesOfEachPool() throws Exception {
         assertThat(text(OperatorRequest.showAll(), USAGE))
                 .endsWith(
-                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than a fixed fleet of 5 nodes (25.00)",
+                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than its own peak of 5 nodes (25.00)",
                         "pool general is in trouble: exceeded quota", "no node is ordered for llm");
     }
 
@@ -39,7 +39,7 @@ class PoolTextTest {
                         "draining 1.0 0.50 3 %",
                         "unusable room 2.0 1.00 7 %",
                         "total 30.0 15.00 100 %",
-                        "fixed fleet of 5 nodes 50.0 25.00 167 %");
+                        "its own peak of 5 nodes 50.0 25.00 167 %");
     }
 
     @Test

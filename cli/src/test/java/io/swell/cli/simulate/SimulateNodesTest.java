@@ -74,7 +74,7 @@ class SimulateNodesTest {
                                 "web=" + load("web", 100, 5))
                         .output())
                 .contains("pool general was in trouble: needs ", "but max-nodes is 1")
-                .contains("a month of this load (730 h) costs 365.00; the fixed fleet costs 365.00");
+                .contains("a month of this load (730 h) costs 365.00; its own peak, kept all the time, costs 365.00");
     }
 
     @Test

@@ -52,7 +52,7 @@ export function saving({ paid, fixedFleet, seconds, peakNodes, pricePerHour }) {
     return cost + ".";
   }
   const saved = Math.round(100 * (1 - paid.nodeSeconds / fixedFleet.nodeSeconds));
-  return `${cost}, ${saved > 0 ? saved + " % less than" : "as much as"} a fixed fleet of ${plural(peakNodes, "node")}.`;
+  return `${cost}, ${saved > 0 ? saved + " % less than" : "as much as"} its own peak of ${plural(peakNodes, "node")}.`;
 }
 
 /**
@@ -72,7 +72,7 @@ function chart({ timeline: { stepSeconds, paid, used }, usage: { peakNodes } }, 
   return h(
     "figure",
     {},
-    h("figcaption", {}, key("ghost", "paid"), key("load", "used by replicas"), key("text", "fixed fleet")),
+    h("figcaption", {}, key("ghost", "paid"), key("load", "used by replicas"), key("text", "peak")),
     h("div", { class: "scale" }, h("span", {}, count(most)), h("span", {}, "0")),
     svg(
       "svg",
@@ -112,7 +112,7 @@ function bill(usage) {
     row("Draining", usage.draining),
     row("Unusable room", usage.unusable),
     row("Total", all, "total"),
-    row("Fixed fleet of " + plural(usage.peakNodes, "node"), usage.fixedFleet.nodeSeconds, "soft"),
+    row("Its own peak of " + plural(usage.peakNodes, "node"), usage.fixedFleet.nodeSeconds, "soft"),
   );
 }
 

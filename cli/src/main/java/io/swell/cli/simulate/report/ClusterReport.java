@@ -57,9 +57,9 @@ public final class ClusterReport {
         NodesStatus.Bill fixed = perMonth(outcome, Usage::fixedFleet);
         String month = "a month of this load (" + MONTH_HOURS + " h) ";
         return fixed.price() > 0
-                ? month + "costs " + CostText.price(paid.price()) + "; the fixed fleet costs "
+                ? month + "costs " + CostText.price(paid.price()) + "; its own peak, kept all the time, costs "
                         + CostText.price(fixed.price())
-                : month + "takes " + Figures.whole(paid.nodeSeconds() / 3_600) + " node-hours; the fixed fleet takes "
+                : month + "takes " + Figures.whole(paid.nodeSeconds() / 3_600) + " node-hours; its own peak, kept all the time, takes "
                         + Figures.whole(fixed.nodeSeconds() / 3_600) + ". Set price-per-hour for prices";
     }
 
