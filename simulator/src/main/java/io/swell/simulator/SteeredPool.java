@@ -5,35 +5,48 @@ public final class SteeredPool {
 
     private final SimulatedPool pool;
     private final double sloSeconds;
+    /** The pool's own clock stands at its latest event: most calls find nothing to play. */
+    private double now;
+
+    private double nextEvent;
 
     /** @param listener is told of each request, and never asked to decide */
     public SteeredPool(Trace trace, Conditions conditions, Scaler listener) {
         this.pool = new SimulatedPool(trace, conditions.withWarmReplicas(0), Witness.NOBODY);
         this.sloSeconds = conditions.sloSeconds();
         pool.tell(listener);
+        findNextEvent();
     }
 
     /** Plays all arrivals and departures up to that time. */
     public void playUntil(double seconds) {
-        while (Math.min(pool.nextDeparture(), pool.nextArrival()) <= seconds) {
-            if (pool.nextDeparture() <= pool.nextArrival()) {
-                pool.advance(pool.nextDeparture());
+        now = seconds;
+        while (nextEvent <= seconds) {
+            pool.advance(nextEvent);
+            if (nextEvent == pool.nextDeparture()) {
                 pool.depart();
             } else {
-                pool.advance(pool.nextArrival());
                 pool.arrive();
             }
+            findNextEvent();
         }
-        pool.advance(seconds);
+    }
+
+    private void findNextEvent() {
+        nextEvent = Math.min(pool.nextDeparture(), pool.nextArrival());
     }
 
     /** A replica begins to take requests. Returns its number. */
     public int add() {
-        return pool.addRunning();
+        pool.advance(now);
+        int replica = pool.addRunning();
+        findNextEvent();
+        return replica;
     }
 
     /** A replica takes no more requests, and finishes those that it has. */
     public void drain(int replica) {
+        pool.advance(now);
         pool.drain(replica);
     }
 
@@ -54,11 +67,13 @@ public final class SteeredPool {
 
     /** Whether all requests have ended. */
     public boolean isDone() {
+        pool.advance(now);
         return pool.isDone();
     }
 
     /** Ends the run, which must have had a request. Its replica-seconds leave out starts, and it has no scale events. */
     public Outcome outcome(String name) {
+        pool.advance(now);
         return pool.outcome(name, sloSeconds);
     }
 }

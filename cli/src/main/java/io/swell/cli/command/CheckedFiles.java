@@ -36,9 +36,19 @@ final class CheckedFiles {
 
     /** @param err for notes on what is not an error */
     static List<DeploymentConfig> deployments(Path file, PrintStream err) {
+        return deployments(file, CheckedFiles::namingProblems, err);
+    }
+
+    /** The same for commands that only decide or simulate: they run no handler, and so need none. */
+    static List<DeploymentConfig> deploymentsWithoutHandlers(Path file, PrintStream err) {
+        return deployments(file, CheckedFiles::policyProblems, err);
+    }
+
+    private static List<DeploymentConfig> deployments(
+            Path file, Function<ConfigurationFile, List<String>> naming, PrintStream err) {
         ConfigurationFile read = ConfigurationFile.read(file);
         read.notes().forEach(note -> err.println("note: " + note)); // first, since they may explain an error
-        List<String> problems = namingProblems(read);
+        List<String> problems = naming.apply(read);
         SwellSettings settings;
         try {
             settings = read.settings();
@@ -58,12 +68,12 @@ final class CheckedFiles {
     }
 
     /**
-     * The only deployment of the file, or the one of {@code --deployment}.
+     * The only deployment of the file, or the one of {@code --deployment}. Its handler is not checked.
      *
      * @throws BadInput if there is no such deployment, or several and none is named
      */
     static DeploymentConfig choose(Path file, @Nullable String wanted, PrintStream err) {
-        List<DeploymentConfig> deployments = deployments(file, err);
+        List<DeploymentConfig> deployments = deploymentsWithoutHandlers(file, err);
         if (wanted == null && deployments.size() == 1) {
             return deployments.get(0);
         }
@@ -93,13 +103,16 @@ final class CheckedFiles {
     /** Finds policies and handlers that do not exist. */
     static List<String> namingProblems(ConfigurationFile file) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        List<String> problems = new ArrayList<>();
-        problems.addAll(namingProblems(
-                file, "autoscaling.policy", name -> policyProblem(name).map("autoscaling."::concat)));
+        List<String> problems = new ArrayList<>(policyProblems(file));
         problems.addAll(namingProblems(
                 file, "handler", name -> HandlerFactories.problemOf(name, loader, ServiceHandlers::ofClass)));
         problems.sort(Comparator.naturalOrder()); // by deployment
         return problems;
+    }
+
+    private static List<String> policyProblems(ConfigurationFile file) {
+        return namingProblems(
+                file, "autoscaling.policy", name -> policyProblem(name).map("autoscaling."::concat));
     }
 
     private static List<String> namingProblems(

@@ -202,11 +202,16 @@ final class SimulateCommand extends Subcommand {
 
         SplittableRandom random = new SplittableRandom(number);
         if (joining.isPresent()) {
-            CheckedFiles.deployments(config, streams().err()).forEach(CheckedFiles::requirePolicy);
+            CheckedFiles.deploymentsWithoutHandlers(config, streams().err());
             ClusterPlay cluster =
                     new ClusterPlay(config, values, joining.get(), streams().err()::println);
-            cluster.read(sources, law, named, random);
-            show(cluster.play(cold, patience, warm, random.nextDouble()));
+            cluster.deployments().forEach(CheckedFiles::requirePolicy);
+            ClusterOutcome outcome;
+            try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
+                cluster.read(sources, law, named, random, progress);
+                outcome = cluster.play(cold, patience, warm, random.nextDouble(), progress);
+            }
+            show(outcome);
             return ExitCode.OK;
         }
         DeploymentId chosen =

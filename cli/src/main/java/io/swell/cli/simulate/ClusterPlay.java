@@ -2,6 +2,7 @@ package io.swell.cli.simulate;
 
 import io.swell.cli.table.TraceFiles;
 import io.swell.cli.table.TraceOptions;
+import io.swell.cli.text.Progress;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 
 /** Reads the load of all deployments of a file, and plays it on the file's node pools. */
@@ -86,9 +88,18 @@ public final class ClusterPlay {
         this.warnings = warnings;
     }
 
+    /** Those with replicas, as {@code --set} has changed them. */
+    public List<DeploymentConfig> deployments() {
+        return deployments;
+    }
+
     /** Reads the requests. Deployments without any stay idle. */
     public void read(
-            List<Source> sources, Optional<ServiceLaw> law, Map<String, String> columns, SplittableRandom random) {
+            List<Source> sources,
+            Optional<ServiceLaw> law,
+            Map<String, String> columns,
+            SplittableRandom random,
+            Progress progress) {
         Set<String> warned = new HashSet<>(); // a recording is read once for each deployment
         Consumer<String> once = warning -> {
             if (warned.add(warning)) {
@@ -96,8 +107,10 @@ public final class ClusterPlay {
             }
         };
         long requests = 0;
-        for (Map.Entry<DeploymentId, List<Path>> each :
-                filesByDeployment(sources, once).entrySet()) {
+        Map<DeploymentId, List<Path>> files = filesByDeployment(sources, once);
+        progress.begin(files.size());
+        for (Map.Entry<DeploymentId, List<Path>> each : files.entrySet()) {
+            progress.step("reading the load of " + each.getKey());
             LoadedTrace trace = TraceFiles.read(
                     each.getValue(), new TraceOptions(each.getKey(), law, columns), random.split(), once);
             traces.put(each.getKey(), trace);
@@ -162,7 +175,8 @@ public final class ClusterPlay {
      * @param slo replaces {@code slo.wait} of each deployment
      * @param warm replicas of each deployment at the start; empty for as recorded, or as its load needs
      */
-    public ClusterOutcome play(Duration coldStart, Optional<Duration> slo, OptionalInt warm, double phase) {
+    public ClusterOutcome play(
+            Duration coldStart, Optional<Duration> slo, OptionalInt warm, double phase, Progress progress) {
         List<ClusterSimulation.Load> loads = new ArrayList<>();
         for (DeploymentConfig declared : deployments) {
             AutoscalingConfig scaling = declared.autoscaling();
@@ -187,7 +201,22 @@ public final class ClusterPlay {
                             scaling.maxReplicas(),
                             replicas)));
         }
-        return ClusterSimulation.run(settings, loads, phase);
+        return ClusterSimulation.run(settings, loads, phase, inPercent(progress, "Swell"));
+    }
+
+    /** Begins a part of a hundred steps, which follow the share of it that is done. */
+    private static DoubleConsumer inPercent(Progress progress, String part) {
+        progress.begin(100);
+        return new DoubleConsumer() {
+            private int begun;
+
+            @Override
+            public void accept(double share) {
+                for (; begun < 100 * share; begun++) {
+                    progress.step(part);
+                }
+            }
+        };
     }
 
     /** A trace keeps its distance to the earliest one that it overlaps. Traces of different days begin together. */

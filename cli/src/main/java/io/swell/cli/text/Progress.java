@@ -6,7 +6,7 @@ public interface Progress extends AutoCloseable {
     /** Ignores the progress. */
     Progress NOBODY = new Progress() {};
 
-    /** The task begins. */
+    /** The task begins, or its next part. */
     default void begin(int steps) {}
 
     /** The next step begins. */

@@ -53,6 +53,7 @@ public final class ProgressBar implements Progress {
     public synchronized void begin(int number) {
         beganNanos = nanoTime.getAsLong();
         steps = number;
+        begun = 0;
     }
 
     @Override

@@ -181,6 +181,11 @@ class LauncherTest {
     }
 
     @Test
+    void aSimulationGetsTheOptimizingCompiler() throws Exception {
+        assertThat(swell("simulate").out()).startsWith("-XX:+UseSerialGC\n-cp\n");
+    }
+
+    @Test
     void commandsUseTheGarbageCollectorThatIsAskedFor() throws Exception {
         Ended ended = end(start(Map.of("SWELL_JAVA_OPTS", "-Xmx1g -XX:+UseZGC"), "check"));
 

@@ -21,7 +21,7 @@ class SimulateNodesTest {
             """
             swell.node-pools.general { resources.cpu = 2, max-nodes = 9, spare = 0, keep-empty = 10s, price-per-hour = 0.5 }
             swell.deployment-defaults {
-              handler = io.swell.node.demo.DemoHandler, resources.cpu = 1, max-ongoing-requests = 4
+              handler = Unknown, resources.cpu = 1, max-ongoing-requests = 4
               autoscaling { min-replicas = 1, max-replicas = 20, target-ongoing-requests = 2
                             look-back-period = 5s, upscale-delay = 2s, downscale-delay = 20s }
             }
@@ -90,6 +90,13 @@ class SimulateNodesTest {
         assertThat(simulate("--node-start 5s --set resources.cpu=3", "web=" + load)
                         .refusal())
                 .contains("room for a replica of web");
+    }
+
+    @Test
+    void refusesAMisspelledPolicy() throws IOException {
+        assertThat(simulate("--node-start 5s --set autoscaling.policy=adaptiv", "web=" + load("web", 10, 1))
+                        .refusal())
+                .contains("autoscaling.policy", "adaptiv");
     }
 
     /** Evenly spaced requests of one second; the numbers are pairs of seconds and rate. */

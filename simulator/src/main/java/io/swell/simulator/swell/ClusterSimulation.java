@@ -12,12 +12,14 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.DoubleConsumer;
 
 /**
  * Plays several deployments together on node pools, with the controller's own autoscaler, fleet and node planner. Requests have
@@ -44,6 +46,7 @@ public final class ClusterSimulation {
     private final Map<String, String> troubles = new TreeMap<>();
     private final SimulatedPusher pusher;
     private final PlayedController controller;
+    private final SteeredPool[] requests;
     private long turns;
 
     private ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
@@ -56,6 +59,7 @@ public final class ClusterSimulation {
             DeploymentId id = load.deployment().id();
             deployments.put(id, new PlayedDeployment(load, requireNonNull(meters.get(id)), pusher));
         }
+        this.requests = deployments.values().stream().map(each -> each.requests).toArray(SteeredPool[]::new);
         this.controller = new PlayedController(settings, deployments, warmPlatform(), false);
         controller.autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         controller.autoscaler.wallTime(
@@ -72,10 +76,11 @@ public final class ClusterSimulation {
      * @param settings with a node pool at least; its deployments are ignored
      * @param loads with a request at least
      * @param phase of the load reports, as a share of their interval
+     * @param progress is told the share of the load that has been played, up to 1
      * @throws BadInput if the requests of a deployment never get a replica
      */
-    public static ClusterOutcome run(SwellSettings settings, List<Load> loads, double phase) {
-        return new ClusterSimulation(settings, loads, phase).play();
+    public static ClusterOutcome run(SwellSettings settings, List<Load> loads, double phase, DoubleConsumer progress) {
+        return new ClusterSimulation(settings, loads, phase).play(progress);
     }
 
     /** An earlier controller places the warm replicas, so that the one that is played learns nothing from starts without delay. */
@@ -95,7 +100,7 @@ public final class ClusterSimulation {
         return platform;
     }
 
-    private ClusterOutcome play() {
+    private ClusterOutcome play(DoubleConsumer progress) {
         List<Load> requested =
                 loads.stream().filter(load -> load.trace().size() > 0).toList();
         double end = requested.stream()
@@ -105,10 +110,14 @@ public final class ClusterSimulation {
                 .orElseThrow();
         double packed = 0;
         while (seconds() <= end || controller.status().isEmpty()) {
+            if (seconds() > end - 2) {
+                controller.planSoon();
+            }
             turn();
-            packed += turns % TURNS_PER_SECOND == 0
-                    ? packedTargets(settings.nodePools().get(0))
-                    : 0;
+            if (turns % TURNS_PER_SECOND == 0) {
+                packed += packedTargets(settings.nodePools().get(0));
+                progress.accept(Math.min(1, seconds() / end));
+            }
         }
         Map<String, Usage> pools = new TreeMap<>();
         controller.status().orElseThrow().pools().forEach(pool -> pools.put(pool.name(), pool.usage()));
@@ -126,16 +135,17 @@ public final class ClusterSimulation {
 
     private void turn() {
         double now = seconds();
-        deployments.values().forEach(each -> each.requests.playUntil(now));
+        for (SteeredPool each : requests) {
+            each.playUntil(now);
+        }
         if (pusher.dueAt() <= now) {
             pusher.push(now, controller.autoscaler.load());
         }
         controller.turn(turns * TURN_MICROS);
         if (turns++ % TURNS_PER_STATUS == 0) {
-            controller.status().ifPresent(status -> status.pools().stream()
-                    .filter(pool -> !pool.troubles().isEmpty())
-                    .forEach(pool ->
-                            troubles.putIfAbsent(pool.name(), pool.troubles().get(0))));
+            controller.troubles().forEach((pool, all) -> all.stream()
+                    .findFirst()
+                    .ifPresent(first -> troubles.putIfAbsent(pool, first)));
         }
     }
 

@@ -17,6 +17,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,14 @@ import java.util.SplittableRandom;
 /** The pure parts of a controller, connected as in its control loop, with providers that never fail. */
 final class PlayedController {
 
+    private static final long SECOND_MICROS = 1_000_000;
     private static final long OFFER_MICROS = 5_000_000;
+
+    /**
+     * A controller plans its nodes once a second, which would be most of a simulation's time. While all replicas have room and no node
+     * comes or goes, plans are played so many times within the start of a node, and at least every 5 s.
+     */
+    private static final int QUIET_PLANS_PER_START = 12;
 
     /** An empty node is paid until it has left the cluster and its process has ended. */
     private static final Duration NODE_END = Duration.ofSeconds(5);
@@ -48,7 +56,13 @@ final class PlayedController {
     private final boolean startsAtOnce;
     private final ReplicaFleet fleet;
     private final NodeScaler scaler;
+    private final long quietMicros;
+    private final Map<String, NodeListing> listings = new HashMap<>();
     private long offerMicros;
+    private long quietPlanMicros;
+    private long needsCheckedMicros;
+    private boolean hasNewsForPlanner = true;
+    private boolean hasTargets;
 
     /**
      * Begins at time 0, with the nodes and replicas of the platform.
@@ -64,6 +78,11 @@ final class PlayedController {
         this.platform = platform;
         this.startsAtOnce = startsAtOnce;
         settings.nodePools().forEach(pool -> pools.put(pool.name(), pool));
+        long fastestStart = pools.values().stream()
+                .mapToLong(pool -> pool.startTime().toSeconds())
+                .min()
+                .orElse(0);
+        this.quietMicros = SECOND_MICROS * Math.max(1, Math.min(5, fastestStart / QUIET_PLANS_PER_START));
         DeployedSpecs specs = new DeployedSpecs(
                 deployments.values().stream().map(each -> each.config).toList(), List.of(), Map.of());
         this.autoscaler = new Autoscaler(settings.controller(), () -> 0);
@@ -83,30 +102,78 @@ final class PlayedController {
 
     /** Takes in what the nodes report, decides, and has the orders carried out. */
     void turn(long now) {
-        platform.nodes.values().removeIf(node -> now >= node.endsMicros);
-        for (PlayedNode node : platform.nodes.values()) {
-            if (now >= node.joinsMicros && !node.isEnding()) {
-                node.advance(now).ifPresent(report -> fleet.hostReported(report, now));
-            }
-        }
-        fleet.takeRoutingChanges().forEach(id -> autoscaler.observeRunning(id, fleet.running(id)));
+        takeReports(now);
         if (now >= offerMicros) { // the controller's node reads the backlogs, so a pool may be empty
             offerMicros = now + OFFER_MICROS;
             deployments.keySet().forEach(id -> scaler.offered(id, SimulatedPusher.PROCESS.address(), now));
         }
         if (fleet.isComplete()) {
-            autoscaler.decide(now);
-            deployments.keySet().forEach(id -> fleet.setTarget(id, autoscaler.target(id)));
-            scaler.plan(now).forEach(command -> carryOut(command, now));
+            decide(now);
+            if (mustPlanNodes(now)) {
+                scaler.plan(now).forEach(command -> carryOut(command, now));
+            }
         }
-        fleet.plan(now).forEach(order -> carryOut(order, now));
-        fleet.takeQuestions().forEach(question -> node(question.host()).ifPresent(PlayedNode::reportSoon));
-        fleet.takeColdStarts();
+        if (fleet.dueMicros() <= now) {
+            fleet.plan(now).forEach(order -> carryOut(order, now));
+            fleet.takeQuestions().forEach(question -> node(question.host()).ifPresent(PlayedNode::reportSoon));
+            fleet.takeColdStarts();
+        }
+    }
+
+    private void takeReports(long now) {
+        long hostNews = fleet.hostNews();
+        for (Iterator<PlayedNode> nodes = platform.nodes.values().iterator(); nodes.hasNext(); ) {
+            PlayedNode node = nodes.next();
+            if (now >= node.endsMicros) {
+                nodes.remove();
+            } else if (now >= node.joinsMicros && !node.isEnding() && node.isDue(now)) {
+                hasNewsForPlanner |= node.isEmpty(); // it may be sealed or removed
+                node.advance(now).ifPresent(report -> fleet.hostReported(report, now));
+            }
+        }
+        hasNewsForPlanner |= hostNews != fleet.hostNews();
+        fleet.takeRoutingChanges().forEach(id -> autoscaler.observeRunning(id, fleet.running(id)));
+    }
+
+    private void decide(long now) {
+        for (Autoscaler.Change change : autoscaler.decide(now)) {
+            fleet.setTarget(change.deployment(), change.decision().target());
+        }
+        if (!hasTargets) {
+            hasTargets = true;
+            deployments.keySet().forEach(id -> fleet.setTarget(id, autoscaler.target(id)));
+        }
+    }
+
+    private boolean mustPlanNodes(long now) {
+        if (now - needsCheckedMicros >= SECOND_MICROS) {
+            needsCheckedMicros = now;
+            for (DeploymentId id : deployments.keySet()) {
+                hasNewsForPlanner |= autoscaler.of(id).need().replicas() > autoscaler.target(id);
+            }
+        }
+        boolean must =
+                hasNewsForPlanner || now >= quietPlanMicros || !fleet.unplaced().isEmpty();
+        if (must && scaler.dueMicros() <= now) {
+            hasNewsForPlanner = false;
+            quietPlanMicros = (now / quietMicros + 1) * quietMicros;
+        }
+        return must;
+    }
+
+    /** Nodes are counted up to the latest plan, so the end of the load needs one. */
+    void planSoon() {
+        hasNewsForPlanner = true;
     }
 
     /** Empty before the first plan. */
     Optional<NodesStatus> status() {
         return scaler.planner().status();
+    }
+
+    /** By pool, what keeps it from its size. */
+    Map<String, List<String>> troubles() {
+        return scaler.planner().troubles();
     }
 
     private Optional<PlayedNode> node(ProcessId process) {
@@ -135,7 +202,9 @@ final class PlayedController {
                     fleet.hostGone(node.process, now);
                 }
             }
-            scaler.answered(new ProviderAnswer(pool.name(), listing(pool, now)), now);
+            NodeListing listing = listing(pool, now);
+            hasNewsForPlanner |= !listing.equals(listings.put(pool.name(), listing));
+            scaler.answered(new ProviderAnswer(pool.name(), listing), now);
         }
     }
 

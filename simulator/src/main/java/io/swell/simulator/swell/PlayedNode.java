@@ -105,6 +105,15 @@ final class PlayedNode {
         reportMicros = Long.MIN_VALUE;
     }
 
+    boolean isEmpty() {
+        return replicas.isEmpty();
+    }
+
+    /** Whether {@link #advance} has anything to do. */
+    boolean isDue(long now) {
+        return isChanging || now >= reportMicros;
+    }
+
     /** Lets starts and drains end, and returns the inventory if one is due. */
     Optional<HostChanges> advance(long now) {
         if (isChanging) {

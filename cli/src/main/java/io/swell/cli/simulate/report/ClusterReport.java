@@ -59,7 +59,8 @@ public final class ClusterReport {
         return fixed.price() > 0
                 ? month + "costs " + CostText.price(paid.price()) + "; its own peak, kept all the time, costs "
                         + CostText.price(fixed.price())
-                : month + "takes " + Figures.whole(paid.nodeSeconds() / 3_600) + " node-hours; its own peak, kept all the time, takes "
+                : month + "takes " + Figures.whole(paid.nodeSeconds() / 3_600)
+                        + " node-hours; its own peak, kept all the time, takes "
                         + Figures.whole(fixed.nodeSeconds() / 3_600) + ". Set price-per-hour for prices";
     }
 
