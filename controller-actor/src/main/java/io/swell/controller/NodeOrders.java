@@ -10,6 +10,7 @@ import io.swell.controller.nodes.NodeCommand;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.PoolMemory;
 import io.swell.controller.nodes.ProviderAnswer;
+import io.swell.controller.pools.PoolGate;
 import io.swell.controller.pools.ProviderActor;
 import io.swell.controller.pools.ProviderActors;
 import io.swell.controller.saved.SavedTexts;
@@ -42,6 +43,7 @@ final class NodeOrders {
     private final ControllerState state;
     private final NodeScaler scaler;
     private final SavedTexts saved;
+    private final PoolGate gate;
     private final Map<String, ActorRef<ProviderActor.Command>> providers = new HashMap<>();
     private final Map<String, Long> warnedMicros = new HashMap<>();
     private long savedMicros;
@@ -58,6 +60,7 @@ final class NodeOrders {
         this.state = state;
         this.scaler = state.nodes();
         this.saved = saved;
+        this.gate = PoolGate.get(system);
         this.savedMicros = nowMicros;
         pools.forEach(
                 pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
@@ -80,6 +83,7 @@ final class NodeOrders {
         if (scaler.planner().hasPools() && isLastAndEnds()) {
             scaler.planner().clusterEnds();
         }
+        scaler.planner().suspend(gate.doubt(), nowMicros);
         List<NodeCommand> commands = scaler.plan(nowMicros);
         commands.forEach(this::send);
         if (!commands.isEmpty()) {

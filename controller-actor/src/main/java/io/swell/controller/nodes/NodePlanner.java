@@ -133,6 +133,16 @@ public final class NodePlanner implements NodeSupply {
         requireNonNull(pools.get(answer.pool())).line.answered(answer, now);
     }
 
+    /**
+     * Leaves all pools alone, since another cluster may be using their nodes: no provider is called, and no node is closed or given
+     * up. Afterwards, each absent node has the whole {@code start-timeout} to join this cluster.
+     *
+     * @param why for the status; empty to go on
+     */
+    public void suspend(String why, long now) {
+        pools.values().forEach(pool -> pool.line.suspend(why, now));
+    }
+
     /** The last controller of the cluster ends: nothing is ordered any more, and no replica waits for a node. */
     public void clusterEnds() {
         isEnding = true;

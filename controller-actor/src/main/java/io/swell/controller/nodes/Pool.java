@@ -246,6 +246,9 @@ final class Pool {
      * @param reopened are left alone
      */
     void seal(Set<HostState> reopened, List<NodeCommand> commands) {
+        if (line.isSuspended()) {
+            return;
+        }
         for (HostState host : hosts) {
             if (host.phase() == Phase.OPEN && isGoing(host)) {
                 commands.add(new NodeCommand.Close(host.process(), Map.of()));

@@ -48,6 +48,9 @@ final class ProviderLine {
     private final Map<String, Boolean> told = new HashMap<>();
     private @Nullable Call underWay;
     private @Nullable NodeListing listing;
+    /** Why the provider is not called; empty if it is. */
+    private String suspendedFor = "";
+
     private long answeredMicros;
     private long repeatMicros = Long.MIN_VALUE;
 
@@ -58,9 +61,22 @@ final class ProviderLine {
         this.backoff = backoff;
     }
 
-    /** The latest listing; empty before the first, and while listing fails. */
+    /** The latest listing; empty before the first, while listing fails, and while suspended. */
     Optional<NodeListing> listing() {
-        return Optional.ofNullable(listing);
+        return isSuspended() ? Optional.empty() : Optional.ofNullable(listing);
+    }
+
+    /** See {@link NodePlanner#suspend}. */
+    void suspend(String why, long now) {
+        if (isSuspended() && why.isEmpty()) {
+            listing = null;
+            roster.restartTimeouts(now);
+        }
+        suspendedFor = why;
+    }
+
+    boolean isSuspended() {
+        return !suspendedFor.isEmpty();
     }
 
     boolean cannotList() {
@@ -74,7 +90,7 @@ final class ProviderLine {
      * @param mayChange false if the pool is only listed
      */
     Optional<Call> next(int more, boolean mayChange, long now) {
-        if (underWay != null || isPaused(Method.LIST, now)) {
+        if (underWay != null || isSuspended() || isPaused(Method.LIST, now)) {
             return Optional.empty();
         }
         NodeListing known = listing;
@@ -181,6 +197,9 @@ final class ProviderLine {
     }
 
     List<String> troubles() {
+        if (isSuspended()) {
+            return List.of(suspendedFor);
+        }
         List<String> troubles = new ArrayList<>();
         failing.forEach((method, failure) -> troubles.add(
                 "the provider fails to " + method.name().toLowerCase(Locale.ROOT) + ": " + failure.cause()));

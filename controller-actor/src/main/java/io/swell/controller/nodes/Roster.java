@@ -291,6 +291,11 @@ final class Roster {
         }
     }
 
+    /** Gives each node that has no process in the cluster the whole timeout again. */
+    void restartTimeouts(long now) {
+        entries.values().stream().filter(entry -> entry.host == null).forEach(entry -> entry.sinceMicros = now);
+    }
+
     /** @param problem of the listing */
     void cancelOverdue(String problem, long now) {
         int overdue = (int) unfilled.stream()
