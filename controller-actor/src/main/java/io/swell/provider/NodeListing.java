@@ -10,14 +10,27 @@ import java.util.List;
  * @param problem why orders are not carried out, such as a quota; empty for none
  * @param managedBy another autoscaler that sizes the pool, such as {@code HorizontalPodAutoscaler swell-node}; empty for none. Swell
  *     then only advises
+ * @param minimum fewest nodes that the platform allows, such as the minimum size of a group. Swell keeps that many
+ * @param maximum most nodes that it allows; {@link #NO_MAXIMUM} if it has no such limit. Swell orders no more
  */
-public record NodeListing(int ordered, List<Node> nodes, String problem, String managedBy) {
+public record NodeListing(int ordered, List<Node> nodes, String problem, String managedBy, int minimum, int maximum) {
+
+    public static final int NO_MAXIMUM = Integer.MAX_VALUE;
 
     public NodeListing {
         if (ordered < 0) {
             throw new IllegalArgumentException("ordered must not be negative, was: " + ordered);
         }
+        if (minimum < 0 || minimum > maximum) {
+            throw new IllegalArgumentException(
+                    "minimum must be from 0 to the maximum of " + maximum + ", was: " + minimum);
+        }
         nodes = List.copyOf(nodes);
+    }
+
+    /** Of a platform without limits of its own. */
+    public NodeListing(int ordered, List<Node> nodes, String problem, String managedBy) {
+        this(ordered, nodes, problem, managedBy, 0, NO_MAXIMUM);
     }
 
     /** Of a pool without a problem. */

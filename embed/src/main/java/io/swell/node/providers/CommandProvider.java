@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,7 @@ public final class CommandProvider implements NodeProvider {
 
     /** Refuses what it does not understand: a listing that lacks nodes would have them ordered again. */
     static NodeListing parse(String output) throws IOException {
-        int ordered = -1;
+        Map<String, Integer> counts = new HashMap<>();
         Map<String, Node> nodes = new LinkedHashMap<>();
         String problem = "";
         String managedBy = "";
@@ -76,11 +77,12 @@ public final class CommandProvider implements NodeProvider {
                 output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
             String[] words = line.split("\\s+", 2);
             String rest = words.length > 1 ? words[1] : "";
-            switch (words[0].toLowerCase(Locale.ROOT)) {
+            String key = words[0].toLowerCase(Locale.ROOT);
+            switch (key) {
                 case "" -> {}
-                case "ordered" -> {
-                    require(ordered < 0 && rest.matches("\\d{1,6}"), "one line 'ordered N'", line);
-                    ordered = Integer.parseInt(rest);
+                case "ordered", "minimum", "maximum" -> {
+                    require(!counts.containsKey(key) && rest.matches("\\d{1,6}"), "one line '" + key + " N'", line);
+                    counts.put(key, Integer.parseInt(rest));
                 }
                 case "node" -> {
                     Matcher node = NODE.matcher(rest);
@@ -93,11 +95,19 @@ public final class CommandProvider implements NodeProvider {
                 }
                 case "problem" -> problem = shown(rest);
                 case "managed-by" -> managedBy = shown(rest);
-                default -> require(false, "lines that begin with ordered, node, problem or managed-by", line);
+                default ->
+                    require(
+                            false,
+                            "lines that begin with ordered, minimum, maximum, node, problem or managed-by",
+                            line);
             }
         }
+        int ordered = counts.getOrDefault("ordered", -1);
+        int minimum = counts.getOrDefault("minimum", 0);
+        int maximum = counts.getOrDefault("maximum", NodeListing.NO_MAXIMUM);
+        require(minimum <= maximum, "a minimum that is not above the maximum", minimum + " and " + maximum);
         require(ordered >= 0, "a line 'ordered N'", output.isBlank() ? "nothing" : output);
-        return new NodeListing(ordered, List.copyOf(nodes.values()), problem, managedBy);
+        return new NodeListing(ordered, List.copyOf(nodes.values()), problem, managedBy, minimum, maximum);
     }
 
     private static void require(boolean holds, String rule, String was) throws IOException {

@@ -61,6 +61,8 @@ class CommandProviderTest {
         "node a running, a line 'ordered N'",
         "ordered -1, one line 'ordered N'",
         "ordered 1;ordered 2, one line 'ordered N'",
+        "ordered 1;maximum many, one line 'maximum N'",
+        "ordered 1;minimum 3;maximum 2, not above the maximum",
         "ordered 1;node a up, starting|running|ending",
         "ordered 1;node --all running, starting|running|ending",
         "ordered 2;node a running;node a ending, each node once",
@@ -112,19 +114,7 @@ class CommandProviderTest {
 
     @Test
     void theExampleForEc2ListsItsGroupAndRepeatsNoChange() throws Exception {
-        Path aws = Files.writeString(
-                folder.resolve("aws"),
-                """
-                #!/bin/sh
-                case $2 in
-                  describe-auto-scaling-groups) printf '4\\tTrue\\ni-1\\tInService\\ni-2\\tPending:Wait\\ni-3\\tTerminating\\n' ;;
-                  describe-scaling-activities) printf 'Failed\\tNo more vCPUs.\\nNone\\n' ;;
-                  *) echo "$2 $4 $5 $6" >>calls ;;
-                esac
-                """);
-        assertThat(aws.toFile().setExecutable(true)).isTrue();
-        CommandProvider provider = running(
-                "PATH=$PWD:$PATH exec bash '" + Path.of("../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
+        CommandProvider provider = ec2("4 0 9 True units 1 None;i-1 InService;i-2 Pending:Wait;i-3 Terminating");
 
         NodeListing listing = provider.list();
         provider.growTo(3);
@@ -133,16 +123,66 @@ class CommandProviderTest {
         provider.remove("i-1");
         provider.cancelOrders(0);
 
-        assertThat(listing.ordered()).isEqualTo(4);
-        assertThat(listing.problem()).isEqualTo("No more vCPUs.");
-        assertThat(listing.nodes())
-                .containsExactly(
-                        new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING), new Node("i-3", State.ENDING));
+        List<Node> nodes =
+                List.of(new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING), new Node("i-3", State.ENDING));
+        assertThat(listing).isEqualTo(new NodeListing(4, nodes, "No more vCPUs.", "", 0, 9));
         assertThat(Files.readAllLines(folder.resolve("calls")))
                 .containsExactly(
-                        "set-desired-capacity workers --desired-capacity 5",
-                        "terminate-instance-in-auto-scaling-group i-1 --should-decrement-desired-capacity --output",
-                        "set-desired-capacity workers --desired-capacity 2");
+                        "workers --desired-capacity 5",
+                        "i-1 --should-decrement-desired-capacity --output",
+                        "workers --desired-capacity 2");
+    }
+
+    @Test
+    void theExampleForEc2StaysWithinTheSizesOfItsGroup() throws Exception {
+        CommandProvider provider = ec2("3 2 4 True units 1 Launch;i-1 InService");
+
+        provider.growTo(5);
+        provider.cancelOrders(0);
+
+        assertThat(Files.readAllLines(folder.resolve("calls")))
+                .containsExactly("workers --desired-capacity 4", "workers --desired-capacity 2");
+        assertThat(provider.list().problem()).isEqualTo("the process Launch of workers is suspended");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 0", "2, 2"})
+    void theExampleForEc2LowersNoCountThatLacksTheInstanceOrIsAtItsMinimum(int desired, int minimum) throws Exception {
+        CommandProvider provider = ec2(desired + " " + minimum + " 4 True units 1 None;i-1 InService;i-2 InService");
+
+        provider.remove("i-1");
+
+        assertThat(provider.list().ordered()).isEqualTo(2);
+        assertThat(folder.resolve("calls")).hasContent("i-1 --no-should-decrement-desired-capacity --output");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "None, there is no Auto Scaling group workers",
+        "0 0 4 False units 1 None, turn on scale-in protection",
+        "0 0 4 True vcpu 1 None, must count instances",
+        "0 0 4 True units 4 None, must count instances"
+    })
+    void theExampleForEc2RefusesAGroupThatItCannotSize(String group, String message) throws Exception {
+        assertThatThrownBy(ec2(group)::list).hasMessageContaining(message);
+    }
+
+    /** @param group the answer to the script's query, with a semicolon between lines */
+    private CommandProvider ec2(String group) throws IOException {
+        Files.writeString(folder.resolve("group"), group.replace(' ', '\t').replace(';', '\n'));
+        Path aws = Files.writeString(
+                folder.resolve("aws"),
+                """
+                #!/bin/sh
+                case $2 in
+                  describe-auto-scaling-groups) cat group ;;
+                  describe-scaling-activities) printf 'Failed\\tNo more vCPUs.\\nNone\\n' ;;
+                  *) echo "$4 $5 $6" >>calls ;;
+                esac
+                """);
+        assertThat(aws.toFile().setExecutable(true)).isTrue();
+        return running(
+                "PATH=$PWD:$PATH exec bash '" + Path.of("../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
     }
 
     private ProcessHandle handleIn(String file) throws IOException {

@@ -28,6 +28,9 @@ import java.util.OptionalInt;
  * @param startTimeout a node that has not joined by then is given up
  * @param pollInterval how often the provider is asked for its nodes
  * @param callTimeout a call to the provider is interrupted after this time
+ * @param version of the code that its nodes run; when it changes, all nodes are replaced. Empty for none
+ * @param moveReplicas whether running replicas are moved to save money
+ * @param maxRetiring most nodes whose replicas are replaced at a time
  */
 public record NodePoolConfig(
         String name,
@@ -42,7 +45,12 @@ public record NodePoolConfig(
         Duration startTime,
         Duration startTimeout,
         Duration pollInterval,
-        Duration callTimeout) {
+        Duration callTimeout,
+        String version,
+        boolean moveReplicas,
+        int maxRetiring) {
+
+    private static final int LONGEST_VERSION = 200;
 
     private static final String CUSTOM_SECTION = "provider-config";
     private static final ResourceAmounts STAND_IN = new ResourceAmounts(Map.of("cpu", 1.0));
@@ -54,15 +62,29 @@ public record NodePoolConfig(
                     ? OptionalInt.empty()
                     : OptionalInt.of(ValueType.WHOLE_NUMBER.parse().apply(value)));
 
+    /** HOCON reads 1.10 as a number, and keeps its text. */
+    private static final ValueType<String> VERSION =
+            new ValueType<>("must be text", "", value -> value.atKey("it").getString("it"));
+
     public NodePoolConfig {
         new Require()
                 .notBlank("provider", provider)
                 .that(!resources.amounts().isEmpty(), "resources", "must say what a node offers, such as cpu = 4", "{}")
                 .atLeast(0, "min-nodes", minNodes)
-                .between(1, 1_000, "max-nodes", maxNodes)
-                .that(maxNodes >= minNodes, "max-nodes", "must not be below min-nodes", maxNodes, "min-nodes")
+                .between(0, 1_000, "max-nodes", maxNodes)
+                .that(
+                        maxNodes == 0 || maxNodes >= minNodes,
+                        "max-nodes",
+                        "must not be below min-nodes",
+                        maxNodes,
+                        "min-nodes")
                 .atLeast(0, "spare", spare.orElse(0))
-                .that(spare.orElse(0) <= maxNodes, "spare", "must not be above max-nodes", spare.orElse(0), "max-nodes")
+                .that(
+                        maxNodes == 0 || spare.orElse(0) <= maxNodes,
+                        "spare",
+                        "must not be above max-nodes",
+                        spare.orElse(0),
+                        "max-nodes")
                 .timerOrZero("keep-empty", keepEmpty.orElse(Duration.ZERO))
                 .that(
                         pricePerHour >= 0 && Double.isFinite(pricePerHour),
@@ -73,7 +95,47 @@ public record NodePoolConfig(
                 .timer("start-timeout", startTimeout)
                 .between("100ms", "1m", "poll-interval", pollInterval)
                 .timer("call-timeout", callTimeout)
+                .that(
+                        version.length() <= LONGEST_VERSION && version.chars().noneMatch(Character::isISOControl),
+                        "version",
+                        "must be one line of at most " + LONGEST_VERSION + " characters",
+                        version)
+                .between(1, 1_000, "max-retiring", maxRetiring)
                 .orThrow();
+    }
+
+    /** Of a pool without a version, which moves the replicas of one node at a time. */
+    public NodePoolConfig(
+            String name,
+            String provider,
+            Config providerConfig,
+            ResourceAmounts resources,
+            int minNodes,
+            int maxNodes,
+            OptionalInt spare,
+            Optional<Duration> keepEmpty,
+            double pricePerHour,
+            Duration startTime,
+            Duration startTimeout,
+            Duration pollInterval,
+            Duration callTimeout) {
+        this(
+                name,
+                provider,
+                providerConfig,
+                resources,
+                minNodes,
+                maxNodes,
+                spare,
+                keepEmpty,
+                pricePerHour,
+                startTime,
+                startTimeout,
+                pollInterval,
+                callTimeout,
+                "",
+                true,
+                1);
     }
 
     /** The full key of the pool, for messages. */
@@ -131,7 +193,10 @@ public record NodePoolConfig(
                 section.duration("start-time"),
                 section.duration("start-timeout"),
                 section.duration("poll-interval"),
-                section.duration("call-timeout")));
+                section.duration("call-timeout"),
+                section.read("version", VERSION),
+                section.read("move-replicas", ValueType.TRUTH),
+                section.wholeNumber("max-retiring")));
     }
 
     /** The module of each provider adds its section to the defaults, and checks it. */

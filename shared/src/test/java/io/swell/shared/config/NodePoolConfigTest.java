@@ -33,6 +33,14 @@ final class NodePoolConfigTest {
     }
 
     @Test
+    void aMaximumOfZeroNeedsNoOtherChange() {
+        assertThat(Reading.settings(LEAST, "swell.node-pools.general { min-nodes = 2, spare = 1, max-nodes = 0 }")
+                        .nodePools())
+                .extracting(NodePoolConfig::maxNodes)
+                .containsExactly(0);
+    }
+
+    @Test
     void readsEveryKey() {
         assertThat(Reading.settings(
                                 """
@@ -40,6 +48,7 @@ final class NodePoolConfigTest {
                                   provider = com.acme.Cloud, provider-config.region = north, resources { cpu = 8, gpu = 1 }
                                   min-nodes = 1, max-nodes = 3, spare = 2, keep-empty = 3s, price-per-hour = 1.5
                                   start-time = 4s, start-timeout = 5s, poll-interval = 6s, call-timeout = 7s
+                                  version = 1.10, move-replicas = false, max-retiring = 8
                                 }""")
                         .nodePools())
                 .containsExactly(new NodePoolConfig(
@@ -55,7 +64,10 @@ final class NodePoolConfigTest {
                         Duration.ofSeconds(4),
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(6),
-                        Duration.ofSeconds(7)));
+                        Duration.ofSeconds(7),
+                        "1.10",
+                        false,
+                        8));
     }
 
     @ParameterizedTest
@@ -64,7 +76,9 @@ final class NodePoolConfigTest {
             textBlock =
                     """
                     max-nodes = null       | max-nodes must be set: it limits what the pool can cost
-                    max-nodes = 0          | max-nodes must be from 1 to 1000
+                    max-nodes = -1         | max-nodes must be from 0 to 1000
+                    max-retiring = 0       | max-retiring must be from 1 to 1000
+                    version = [1]          | version must be text
                     min-nodes = 11         | max-nodes must not be below min-nodes
                     resources.cpu = null   | resources must say what a node offers
                     resources.cpu = auto   | resources.cpu must be a number
