@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches whether more requests at once bring one deployment more answers. It always looks for {@link Evidence}. With
- * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}. One thread only.
+ * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}. Until one confirms a finding,
+ * {@link Doubt} tests it. One thread only.
  */
 public final class BottleneckWatch {
 
@@ -33,6 +34,9 @@ public final class BottleneckWatch {
 
     private @Nullable Finding finding;
     private @Nullable Experiment experiment;
+    /** Null unless there is a finding that no experiment has confirmed. */
+    private @Nullable Doubt doubt;
+
     private long windowMicros;
 
     /**
@@ -55,9 +59,11 @@ public final class BottleneckWatch {
             // The earlier of two windows is from before a change of replicas.
             experiment.watch(windows.newest(closed), now.replicas(), terms.pauseMicros() / 1e6);
             follow(experiment);
+            updateDoubt(now);
             return;
         }
         finding = finding == null ? Evidence.in(windows).orElse(null) : checked(finding);
+        updateDoubt(now);
         if (terms != null) {
             for (int age = closed - 1; age >= 0; age--) {
                 suspicion.watch(windows.get(age), terms.isGrowing());
@@ -66,11 +72,25 @@ public final class BottleneckWatch {
         }
     }
 
+    private void updateDoubt(Totals now) {
+        if (finding == null || (experiment != null && experiment.proof() != null)) {
+            doubt = null;
+        } else if (doubt == null) {
+            doubt = new Doubt(finding.more(), now.atMicros());
+        } else {
+            doubt.watch(now);
+        }
+    }
+
     /** The finding with the present numbers; null if it is no longer true. */
     private @Nullable Finding checked(Finding earlier) {
         Window present = windows.lasting(RECENT_SECONDS);
         if (present.answers() == 0) {
             return present.atOnce() > earlier.fewer().atOnce() ? earlier : null;
+        }
+        if (doubt != null && doubt.isRefutedBy(present)) {
+            windows.clear(); // they would give the same evidence again
+            return null;
         }
         Finding renewed = new Finding(earlier.fewer(), present);
         if (renewed.isLikely()) {
@@ -115,11 +135,11 @@ public final class BottleneckWatch {
         return Optional.ofNullable(finding);
     }
 
-    /** The replicas that fill the bottleneck, with a margin; empty without one, or while it seems to have grown. */
+    /** The replicas that fill the bottleneck, with a margin, or that test it; empty without one, or while it seems to have grown. */
     public OptionalInt usefulReplicas(int slots) {
         return finding == null || (experiment != null && experiment.hasShifted())
                 ? OptionalInt.empty()
-                : OptionalInt.of((int) Math.ceil(finding.knee() / slots) + 1);
+                : OptionalInt.of(Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt == null ? 0 : doubt.admitted()));
     }
 
     /** Null while no experiment runs. */

@@ -224,9 +224,7 @@ final class Experiment {
         if (!recent.has(Math.max(STEP_SECONDS, pauseSeconds), STEP_ANSWERS)) {
             return;
         }
-        double possible = Math.max(1.1, recent.atOnce() / reference.atOnce());
-        double needed = Math.max(Math.sqrt(possible), 1 + 2.5 * recent.noise(reference));
-        if (recent.rate() >= needed * reference.rate()) {
+        if (recent.gainedOver(reference)) {
             answersRose();
         } else if (step.seconds() >= STEP_SECONDS * (1 << (hasShifted ? TRY_LENGTHS - 1 : tries % TRY_LENGTHS))) {
             tryFailed();

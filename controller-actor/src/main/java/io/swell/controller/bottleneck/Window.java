@@ -78,6 +78,12 @@ public record Window(
         return Math.sqrt(1.0 / Math.max(1, answers) + 1.0 / Math.max(1, other.answers));
     }
 
+    /** Whether throughput has followed the rise of concurrency since the other window, and not by chance. */
+    boolean gainedOver(Window other) {
+        double possible = Math.max(1.1, atOnce() / other.atOnce());
+        return rate() >= Math.max(Math.sqrt(possible), 1 + 2.5 * noise(other)) * other.rate();
+    }
+
     /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
     boolean fellBelow(double share, Window other) {
         double expected = other.rate() * seconds;

@@ -82,21 +82,38 @@ class BottlenecksAndPoolsTest {
     }
 
     @Test
-    void aBottleneckBehindTheHandlerOrdersNoNode() {
-        assertThat(nodesFor(working -> 80)).isEqualTo(1);
-        assertThat(nodesFor(working -> 16 * working)).isEqualTo(3);
+    void aBottleneckBehindTheHandlerOrdersNodesOnlyAsATestAndEverMoreSeldom() {
+        assertThat(crowded(working -> 16 * working, 110).platform().orders).isEqualTo(3);
+
+        assertThat(crowded(working -> 80, 110).platform().orders).isEqualTo(1);
+        PooledCluster later = crowded(working -> 80, 1_200);
+        assertThat(later.platform().orders).isEqualTo(2);
+        assertThat(later.autoscaler.of(WEB).bottleneck().finding()).isPresent();
     }
 
-    /** 60 callers for two minutes, which one node serves, and then 300. */
-    private static int nodesFor(IntUnaryOperator answersPerSecond) {
+    @Test
+    void requestsThatGetHeavierAsReplicasAreAddedGetTheirNodes() {
+        IntUnaryOperator heavier = working -> working <= 5 ? 16 * working : 3 * working;
+        assertThat(crowded(heavier, 110).autoscaler.of(WEB).bottleneck().finding())
+                .as("it looks like a bottleneck")
+                .isPresent();
+
+        PooledCluster cluster = crowded(heavier, 240);
+
+        assertThat(cluster.running("web")).isEqualTo(60);
+        assertThat(cluster.autoscaler.of(WEB).bottleneck().finding()).isEmpty();
+    }
+
+    /** 100 callers meet one replica, and soon fill one node. After 80 s they are 300. Runs for so many seconds. */
+    private static PooledCluster crowded(IntUnaryOperator answersPerSecond, int seconds) {
         PooledCluster cluster = new PooledCluster(
-                POOL + SMALL + "deployments.web.autoscaling { max-replicas = 60, target-ongoing-requests = 4 }");
+                POOL + SMALL + "deployments.web.autoscaling { max-replicas = 60, target-ongoing-requests = 5 }");
         cluster.scale("web", 1).run(30);
         cluster.autoscaler.order(WEB, null, cluster.now);
         cluster.autoscaler.load().admit(Reported.A, true, true);
         LoadSnapshot load = LoadSnapshot.ZERO;
-        for (int second = 1; second <= 300; second++) {
-            int callers = second <= 120 ? 60 : 300;
+        for (int second = 1; second <= seconds; second++) {
+            int callers = second <= 80 ? 100 : 300;
             int working = Math.min(callers, 5 * cluster.running("web"));
             int answers = answersPerSecond.applyAsInt(working);
             load = load.withoutCounts()
@@ -113,6 +130,6 @@ class BottlenecksAndPoolsTest {
             cluster.run(1);
             cluster.autoscaler.observeRunning(WEB, cluster.running("web"));
         }
-        return cluster.platform().orders;
+        return cluster;
     }
 }
