@@ -139,7 +139,8 @@ public final class BottleneckWatch {
     public OptionalInt usefulReplicas(int slots) {
         return finding == null || (experiment != null && experiment.hasShifted())
                 ? OptionalInt.empty()
-                : OptionalInt.of(Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt == null ? 0 : doubt.admitted()));
+                : OptionalInt.of(
+                        Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt == null ? 0 : doubt.admitted()));
     }
 
     /** Null while no experiment runs. */

@@ -3,7 +3,9 @@ package io.swell.replica.host;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ProcessorGuard;
 import io.swell.replica.processors.ProcessorGuard.Tenant;
+import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.processors.ThreadGauge;
+import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
@@ -28,21 +30,30 @@ final class HostProcessors {
     private static final double NEGLIGIBLE_CPU = 0.005;
 
     private final ProcessGauge process;
-    private final ProcessorGuard guard = new ProcessorGuard();
+    private final ProcessorGuard guard;
+    private final ServiceThreads services;
     private final ReplicaInventory inventory;
     private final UserDispatchers dispatchers;
+    /** Processors that the host offers to replicas, which may be more than it has. */
     private final double offeredCpu;
+
     private final Set<DeploymentId> logged = new HashSet<>();
 
     private long readNanos = System.nanoTime();
     private int turn;
 
-    /** @param offeredCpu processors that the host offers to replicas, which may be more than it has */
-    HostProcessors(ProcessGauge process, ReplicaInventory inventory, UserDispatchers dispatchers, double offeredCpu) {
+    HostProcessors(
+            ProcessGauge process,
+            ReplicaInventory inventory,
+            UserDispatchers dispatchers,
+            ServiceThreads services,
+            ReplicaHostSettings settings) {
         this.process = process;
         this.inventory = inventory;
         this.dispatchers = dispatchers;
-        this.offeredCpu = offeredCpu;
+        this.services = services;
+        this.guard = new ProcessorGuard(settings.processorGuard());
+        this.offeredCpu = settings.resources().amounts().getOrDefault("cpu", 0.0);
     }
 
     /** Measures, sets the limits, and returns the use. */
@@ -51,13 +62,7 @@ final class HostProcessors {
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
         readNanos = now;
         ProcessGauge.Reading whole = process.read(seconds);
-        Map<DeploymentId, ThreadGauge.Reading> active = new HashMap<>();
-        dispatchers.forEachGauge((deployment, gauge) -> {
-            ThreadGauge.Reading threads = gauge.read(seconds, ProcessorGuard.isBusy(whole));
-            if (threads.cpu() >= NEGLIGIBLE_CPU || guard.follows(deployment)) {
-                active.put(deployment, threads);
-            }
-        });
+        Map<DeploymentId, ThreadGauge.Reading> active = readThreads(whole, seconds);
         Map<DeploymentId, List<HostedEntry>> replicas =
                 active.isEmpty() ? Map.of() : inventory.runningOf(active.keySet());
         List<Tenant> tenants = new ArrayList<>();
@@ -77,6 +82,19 @@ final class HostProcessors {
         return use;
     }
 
+    /** Of the deployments that compute, or that the guard follows. */
+    private Map<DeploymentId, ThreadGauge.Reading> readThreads(ProcessGauge.Reading whole, double seconds) {
+        boolean isBusy = ProcessorGuard.isBusy(whole);
+        Map<DeploymentId, ThreadGauge.Reading> readings = new HashMap<>();
+        dispatchers.forEachGauge((deployment, gauge) -> readings.put(deployment, gauge.read(seconds, isBusy)));
+        double measured =
+                readings.values().stream().mapToDouble(ThreadGauge.Reading::cpu).sum();
+        services.read(whole.cpu() - measured, isBusy)
+                .forEach((deployment, virtual) -> readings.merge(deployment, virtual, ThreadGauge.Reading::plus));
+        readings.entrySet().removeIf(each -> each.getValue().cpu() < NEGLIGIBLE_CPU && !guard.follows(each.getKey()));
+        return readings;
+    }
+
     private void limit(DeploymentId deployment, List<HostedEntry> entries) {
         OptionalInt limit = guard.limit(deployment);
         if (limit.isEmpty()) {
@@ -85,7 +103,7 @@ final class HostProcessors {
         }
         if (logged.add(deployment)) {
             LOG.warn(
-                    "Threads wait long for a processor, so fewer requests begin at once; logged once. deployment={} atOnce={}",
+                    "Threads wait long for a processor, so fewer requests begin at once; logged once. swell.replica-host.processor-guard turns this off. deployment={} atOnce={}",
                     deployment,
                     limit.getAsInt());
         }

@@ -15,6 +15,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.FailedStarts;
 import io.swell.replica.running.ReplicaActor;
 import io.swell.replica.running.ReplicaLog;
@@ -422,10 +423,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onMeasure(Measure order) {
-        double offered = settings.resources().amounts().getOrDefault("cpu", 0.0);
+        ServiceThreads services = ServiceThreads.get(getContext().getSystem());
         timers.startTimerWithFixedDelay(
                 CheckProcessors.class,
-                new CheckProcessors(new HostProcessors(order.process(), inventory, dispatchers, offered)),
+                new CheckProcessors(new HostProcessors(order.process(), inventory, dispatchers, services, settings)),
                 HostProcessors.INTERVAL);
         return this;
     }

@@ -74,9 +74,15 @@ public final class ProcessorGuard {
         }
     }
 
+    private final boolean mayLimit;
     private final Lasting usedUp = new Lasting();
     private Map<DeploymentId, Followed> followed = Map.of();
     private double cpu;
+
+    /** @param mayLimit false to measure only */
+    public ProcessorGuard(boolean mayLimit) {
+        this.mayLimit = mayLimit;
+    }
 
     /** Whether a process has used nearly all its processors. */
     public static boolean isBusy(ProcessGauge.Reading process) {
@@ -93,7 +99,8 @@ public final class ProcessorGuard {
         double aim = Math.max(whole, RUNNABLE * whole / (double) Math.max(1, contenders));
         boolean computes =
                 tenants.stream().mapToDouble(each -> each.threads().cpu()).sum() >= COMPUTING * process.processors();
-        List<Tenant> culprits = computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
+        List<Tenant> culprits =
+                mayLimit && computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
 
         Map<DeploymentId, Followed> next = new HashMap<>();
         for (Tenant tenant : tenants) {

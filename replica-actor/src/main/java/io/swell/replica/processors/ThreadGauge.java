@@ -38,6 +38,10 @@ public final class ThreadGauge {
 
         public static final Reading IDLE = new Reading(0, 0);
 
+        public Reading plus(Reading other) {
+            return new Reading(cpu + other.cpu, waiting + other.waiting);
+        }
+
         double runnable() {
             return cpu + waiting;
         }

@@ -16,7 +16,7 @@ class ProcessorGuardTest {
     private static final DeploymentId HEAVY = new DeploymentId("heavy");
     private static final DeploymentId OTHER = new DeploymentId("other");
 
-    private final ProcessorGuard guard = new ProcessorGuard();
+    private ProcessorGuard guard = new ProcessorGuard(true);
 
     private static Tenant tenant(DeploymentId id, int ongoing, double declared, double cpu, double waiting) {
         return new Tenant(id, 20, 100, ongoing, declared, new ThreadGauge.Reading(cpu, waiting));
@@ -43,6 +43,16 @@ class ProcessorGuardTest {
         observe(1, 2, tenant(HEAVY, 100, 1, 1.9, 98.1));
 
         assertThat(guard.limit(HEAVY)).hasValue(8);
+    }
+
+    @Test
+    void whenTurnedOffItLimitsNothingAndStillReportsTheUse() {
+        guard = new ProcessorGuard(false);
+
+        HostUse use = observe(20, 2, tenant(HEAVY, 100, 0.1, 1.9, 98));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+        assertThat(use.usedUp()).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.swell.service.running;
 
 import com.typesafe.config.Config;
 import io.swell.replica.ReplicaContext;
+import io.swell.replica.processors.ServiceThreads;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -23,16 +24,20 @@ final class MethodThreads {
         boolean isVirtual = Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
                 && config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
                 && config.getBoolean(DISPATCHER + ".virtual-threads-for-services");
-        this.executor = isVirtual ? virtual(replica.replica().toString()) : replica.executor();
+        this.executor = isVirtual ? virtual(replica) : replica.executor();
     }
 
     /** By reflection, since Swell is compiled for Java 17. */
-    private static Executor virtual(String name) {
+    private static Executor virtual(ReplicaContext replica) {
         try {
             Class<?> type = Class.forName("java.lang.Thread$Builder");
             Object builder = type.getMethod("name", String.class)
-                    .invoke(Thread.class.getMethod("ofVirtual").invoke(null), name);
-            ThreadFactory threads = (ThreadFactory) type.getMethod("factory").invoke(builder);
+                    .invoke(
+                            Thread.class.getMethod("ofVirtual").invoke(null),
+                            replica.replica().toString());
+            ThreadFactory threads = ServiceThreads.get(replica.system())
+                    .of(replica.replica().deployment())
+                    .measuring((ThreadFactory) type.getMethod("factory").invoke(builder));
             return task -> threads.newThread(task).start();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("virtual threads cannot be used", e);

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * @param pool the node pool that started this process; empty for none
  * @param nodeId under which the pool's provider lists this process; empty without a pool
  * @param zone nodes that may fail together have the same one; empty for none
+ * @param processorGuard whether concurrency is limited while many threads wait for a processor
  */
 public record ReplicaHostSettings(
         ResourceAmounts resources,
@@ -27,7 +28,8 @@ public record ReplicaHostSettings(
         Duration replacementTimeout,
         String pool,
         String nodeId,
-        String zone) {
+        String zone,
+        boolean processorGuard) {
 
     /** That of a host name, and of a pod. */
     private static final int LONGEST_ID = 253;
@@ -51,6 +53,18 @@ public record ReplicaHostSettings(
                 .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
                 .that(zone.length() <= LONGEST_ID, "zone", "must have at most 253 characters", zone)
                 .orThrow();
+    }
+
+    /** With the processor guard. */
+    public ReplicaHostSettings(
+            ResourceAmounts resources,
+            Duration reportInterval,
+            String dispatcher,
+            Duration replacementTimeout,
+            String pool,
+            String nodeId,
+            String zone) {
+        this(resources, reportInterval, dispatcher, replacementTimeout, pool, nodeId, zone, true);
     }
 
     /** Of a process in no zone. */
@@ -80,6 +94,7 @@ public record ReplicaHostSettings(
                 section.duration("replacement-timeout"),
                 section.read("pool", NAME),
                 section.read("node-id", NAME),
-                section.read("zone", NAME)));
+                section.read("zone", NAME),
+                section.read("processor-guard", ValueType.TRUTH)));
     }
 }

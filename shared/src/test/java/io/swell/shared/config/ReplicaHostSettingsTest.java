@@ -31,13 +31,18 @@ final class ReplicaHostSettingsTest {
                   report-interval = 4s
                   dispatcher = akka.actor.default-blocking-io-dispatcher
                   replacement-timeout = 5m
+                  processor-guard = false
                 }""")
                         .replicaHost())
                 .isEqualTo(new ReplicaHostSettings(
                         new ResourceAmounts(Map.of("cpu", 1.5, "memory", 2048.0, "gpu", 3.0)),
                         Duration.ofSeconds(4),
                         "akka.actor.default-blocking-io-dispatcher",
-                        Duration.ofMinutes(5)));
+                        Duration.ofMinutes(5),
+                        "",
+                        "",
+                        "",
+                        false));
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")
