@@ -5,11 +5,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to have a {@link Call} answered. It takes one slot of one replica. Only {@link OpenAttempts} changes its stage.
+ * One try to have a {@link Call} answered. It takes one slot of one replica. Only {@link OpenAttempts} changes its stage,
+ * since queue, slots and meter must change with it.
  *
  * <pre>
- * WAITING ◄──► SENT ──► STREAMING or ORPHANED
- *    └───────────┴────────────┴──► ENDED
+ *            sentTo          keepsSlot
+ * WAITING ───────────► SENT ───────────► STREAMING or ORPHANED
+ *    │    ◄─────────────┤                        │
+ *    │     waitsAgain   │                        │  ended
+ *    └──────────────────┴────────────────────────┴─────────► ENDED
  * </pre>
  */
 public final class Attempt {
@@ -39,46 +43,23 @@ public final class Attempt {
     private final Call call;
     private final @Nullable Attempt earlier;
 
-    Stage stage = Stage.WAITING;
-    long id;
-    long sentNanos;
+    /** Its places in the handle's two collections. Only those can read or change them. */
+    final DueTimes.Entry dueEntry = new DueTimes.Entry();
 
-    /** Whether it has little time left and waits behind those that have more; see {@link Overload}. */
-    boolean isDeferred;
+    final Lanes.Links links = new Lanes.Links();
 
-    /** Whether it had a slot, but its replica never began it. */
-    boolean neverBegan;
-
+    private Stage stage = Stage.WAITING;
+    private long id;
+    private long sentNanos;
+    private boolean isDeferred;
+    private boolean neverBegan;
     private int encodedBytes;
-
-    /** Null while it waits. */
-    @Nullable
-    ReplicaLoad replica;
-
-    /** Why it ended while its call went on. */
-    RequestOutcome.@Nullable Failure failure;
-
-    /** The outcome of its call, if this attempt decided it. */
-    @Nullable
-    RequestOutcome outcome;
+    private @Nullable ReplicaLoad replica;
+    private RequestOutcome.@Nullable Failure failure;
+    private @Nullable RequestOutcome outcome;
 
     /** Takes the message to the replica back if it has not been sent; null if it was sent at once. */
     private @Nullable BooleanSupplier unsent;
-
-    /** Its entry in {@link DueTimes}. */
-    Due due = Due.DEADLINE;
-
-    long dueNanos;
-    int duePlace = -1;
-
-    /** Its place in {@link Lanes}. */
-    Lanes.@Nullable Lane lane;
-
-    @Nullable
-    Attempt previous;
-
-    @Nullable
-    Attempt next;
 
     Attempt(Call call, @Nullable Attempt earlier) {
         this.call = call;
@@ -147,7 +128,99 @@ public final class Attempt {
         return stage == Stage.WAITING || stage == Stage.SENT;
     }
 
-    void move(Stage from, Stage to) {
+    Stage stage() {
+        return stage;
+    }
+
+    /** When it last got a slot. */
+    long sentNanos() {
+        return sentNanos;
+    }
+
+    /** Whether it has had a slot, also one that it gave back. */
+    boolean wasSent() {
+        return id != 0;
+    }
+
+    /** Whether it has a slot, or had one when it ended. */
+    boolean hasReplica() {
+        return replica != null;
+    }
+
+    boolean isAt(ReplicaLoad other) {
+        return replica == other;
+    }
+
+    /** Whether it has little time left and waits behind those that have more; see {@link Overload}. */
+    boolean isDeferred() {
+        return isDeferred;
+    }
+
+    /** Whether it had a slot, but its replica never began it. */
+    boolean neverBegan() {
+        return neverBegan;
+    }
+
+    /** Why it ended while its call went on; null if it did not. */
+    RequestOutcome.@Nullable Failure failure() {
+        return failure;
+    }
+
+    /** The outcome of its call; null unless this attempt decided it. */
+    @Nullable
+    RequestOutcome outcome() {
+        return outcome;
+    }
+
+    /** It moves behind the attempts that have more time left. */
+    void deferred() {
+        isDeferred = true;
+    }
+
+    /** It waits in the order of arrival. */
+    void inOrder() {
+        isDeferred = false;
+    }
+
+    void sentTo(ReplicaLoad chosen, long newId, long nowNanos) {
+        move(Stage.WAITING, Stage.SENT);
+        replica = chosen;
+        id = newId;
+        sentNanos = nowNanos;
+        neverBegan = false;
+    }
+
+    /** Its replica did not begin it, or never received it. */
+    void refused() {
+        neverBegan = true;
+    }
+
+    /** It has given its slot back. */
+    void waitsAgain() {
+        move(Stage.SENT, Stage.WAITING);
+        replica = null;
+    }
+
+    /** No caller waits for it any more, but its replica still works: it is {@code STREAMING} or {@code ORPHANED}. */
+    void keepsSlot(Stage as) {
+        move(Stage.SENT, as);
+    }
+
+    /** It has failed, and its call goes on with another attempt. */
+    void failed(RequestOutcome.Failure why) {
+        failure = why;
+    }
+
+    /** Its outcome is that of its call. */
+    void decides(RequestOutcome result) {
+        outcome = result;
+    }
+
+    void ended() {
+        stage = Stage.ENDED;
+    }
+
+    private void move(Stage from, Stage to) {
         if (stage != from) {
             throw new IllegalStateException("an attempt that is " + stage + " cannot go from " + from + " to " + to);
         }

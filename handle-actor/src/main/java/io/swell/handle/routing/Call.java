@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Call {
 
     /** Value of {@link #queuedNanos} while the call has no replica. */
-    static final long STILL_QUEUED = -1;
+    private static final long STILL_QUEUED = -1;
 
     private final Object content;
     private final CallContext context;
@@ -34,20 +34,19 @@ public final class Call {
     private boolean answered;
 
     /** Whether a replica failed while it had this call, which may be the cause. */
-    boolean sawCrash;
+    private boolean sawCrash;
 
     /** How long it waited for its first replica. */
-    long queuedNanos = STILL_QUEUED;
+    private long queuedNanos = STILL_QUEUED;
 
     /** Whether the meter has counted it as over the SLO. */
-    boolean countedLate;
+    private boolean countedLate;
 
     /** Null for none. */
-    @Nullable
-    String key;
+    private @Nullable String key;
 
     /** Whether it has waited for its key's replica as long as it may. */
-    boolean takesAnyReplica;
+    private boolean takesAnyReplica;
 
     /** A call that arrives now. */
     public Call(
@@ -117,6 +116,53 @@ public final class Call {
         return nowNanos - arrivedNanos;
     }
 
+    /** The key by which it prefers a replica; null for none. */
+    @Nullable
+    String key() {
+        return key;
+    }
+
+    boolean takesAnyReplica() {
+        return takesAnyReplica;
+    }
+
+    /** It has waited for the replica of its key as long as it may. */
+    void stopsWaitingForKey() {
+        takesAnyReplica = true;
+    }
+
+    boolean sawCrash() {
+        return sawCrash;
+    }
+
+    /** A replica failed while it had this call, which may be the cause. */
+    void replicaCrashed() {
+        sawCrash = true;
+    }
+
+    /**
+     * Its first attempt has a slot.
+     *
+     * @param isLate whether it has waited longer than the SLO allows
+     * @return whether to count it as late now; a call counts once, even if it is refused and waits again
+     */
+    boolean leavesQueue(long nowNanos, boolean isLate) {
+        queuedNanos = ageNanos(nowNanos);
+        boolean counts = isLate && !countedLate;
+        countedLate |= isLate;
+        return counts;
+    }
+
+    /** Its first attempt was refused, so its wait goes on. */
+    void returnsToQueue() {
+        queuedNanos = STILL_QUEUED;
+    }
+
+    /** How long it has waited for its first replica. */
+    long waitedNanos(long nowNanos) {
+        return queuedNanos == STILL_QUEUED ? ageNanos(nowNanos) : queuedNanos;
+    }
+
     Attempt newAttempt() {
         latest = new Attempt(this, latest);
         return latest;
@@ -142,7 +188,7 @@ public final class Call {
     /** Whether this replica has or had one of its attempts. */
     boolean hasTried(ReplicaLoad replica) {
         for (Attempt attempt = latest; attempt != null; attempt = attempt.earlier()) {
-            if (attempt.replica == replica) {
+            if (attempt.isAt(replica)) {
                 return true;
             }
         }
@@ -152,7 +198,8 @@ public final class Call {
     /** Number of attempts, without those that handlers declined. */
     long runs() {
         return attempts()
-                .filter(attempt -> attempt.failure == null || attempt.failure.begun())
+                .map(Attempt::failure)
+                .filter(failure -> failure == null || failure.begun())
                 .count();
     }
 
@@ -162,11 +209,11 @@ public final class Call {
             return last;
         }
         RequestOutcome.Failure begun = attempts()
-                .map(attempt -> attempt.failure)
+                .map(Attempt::failure)
                 .filter(earlier -> earlier != null && earlier.begun())
                 .findFirst()
                 .orElse(null);
-        if (begun == null && attempts().noneMatch(attempt -> attempt.stage == Stage.SENT)) {
+        if (begun == null && attempts().noneMatch(attempt -> attempt.stage() == Stage.SENT)) {
             return last;
         }
         if (last instanceof Expired expired) {

@@ -54,7 +54,7 @@ public final class CallHistory {
 
     /** Counts how an attempt ended at its replica: for a canary, the response times, overload and outliers. */
     void record(Attempt attempt, Result result, long nowNanos) {
-        long took = nowNanos - attempt.sentNanos;
+        long took = nowNanos - attempt.sentNanos();
         ReplicaScore score = attempt.replica().score();
         attempt.replica().ended(result != Result.ANSWERED);
         switch (result) {

@@ -25,13 +25,13 @@ final class CallQueue {
     private int size;
 
     void add(Attempt attempt) {
-        attempt.isDeferred = false;
+        attempt.inOrder();
         forAny.add(attempt);
         size++;
     }
 
     void remove(Attempt attempt) {
-        unlink(attempt);
+        Lanes.remove(attempt);
         size--;
     }
 
@@ -45,13 +45,13 @@ final class CallQueue {
      */
     void defer(long neededNanos, long nowNanos) {
         for (Attempt it = deferred.last(); it != null && !isShort(it, neededNanos, nowNanos); it = deferred.last()) {
-            unlink(it);
-            it.isDeferred = false;
+            Lanes.remove(it);
+            it.inOrder();
             forAny.add(it);
         }
         for (Attempt it = forAny.first(); it != null && isShort(it, neededNanos, nowNanos); it = forAny.first()) {
-            unlink(it);
-            it.isDeferred = true;
+            Lanes.remove(it);
+            it.deferred();
             deferred.add(it);
         }
     }
@@ -85,8 +85,8 @@ final class CallQueue {
     }
 
     void park(Attempt attempt, List<ReplicaLoad> replicas) {
-        unlink(attempt);
-        attempt.isDeferred = false;
+        Lanes.remove(attempt);
+        attempt.inOrder();
         if (parked.isEmpty()) {
             parked = new LinkedHashMap<>();
         }
@@ -111,7 +111,7 @@ final class CallQueue {
     void unpark() {
         for (Lanes lanes : parked.values()) {
             for (Attempt attempt = lanes.last(); attempt != null; attempt = lanes.last()) {
-                unlink(attempt);
+                Lanes.remove(attempt);
                 forAny.add(attempt);
             }
         }
@@ -121,12 +121,5 @@ final class CallQueue {
     private static boolean isShort(Attempt attempt, long neededNanos, long nowNanos) {
         Call call = attempt.call();
         return call.remainingNanos(nowNanos) < neededNanos && call.timeoutNanos() > neededNanos;
-    }
-
-    private static void unlink(Attempt attempt) {
-        if (attempt.lane == null) {
-            throw new IllegalStateException("this attempt does not wait");
-        }
-        attempt.lane.remove(attempt);
     }
 }

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.routing.Attempt.Due;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -10,24 +11,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class DueTimes {
 
+    /** An attempt's due time, and its place in the heap. */
+    static final class Entry {
+        private Due due = Due.DEADLINE;
+        private long nanos;
+        private int place = -1;
+
+        /** What happens at the due time. */
+        Due due() {
+            return due;
+        }
+    }
+
     private final ArrayList<Attempt> heap = new ArrayList<>(0);
 
-    void add(Attempt attempt) {
-        if (attempt.duePlace >= 0) {
-            throw new IllegalStateException("this attempt has a due time already");
+    /** Gives the attempt a due time, in place of the one that it has. */
+    void set(Attempt attempt, Due due, long atNanos) {
+        if (attempt.dueEntry.place >= 0) {
+            remove(attempt);
         }
+        attempt.dueEntry.due = due;
+        attempt.dueEntry.nanos = atNanos;
         heap.add(attempt);
         put(attempt, heap.size() - 1);
         rise(attempt);
     }
 
     void remove(Attempt attempt) {
-        int place = attempt.duePlace;
+        int place = attempt.dueEntry.place;
         if (place < 0 || heap.get(place) != attempt) {
             throw new IllegalStateException("this attempt has no due time here");
         }
         Attempt last = heap.remove(heap.size() - 1);
-        attempt.duePlace = -1;
+        attempt.dueEntry.place = -1;
         if (last != attempt) {
             put(last, place);
             rise(last);
@@ -38,11 +54,11 @@ final class DueTimes {
     /** The attempt that is due first; null if none is due. */
     @Nullable
     Attempt firstDue(long nowNanos) {
-        return heap.isEmpty() || heap.get(0).dueNanos - nowNanos > 0 ? null : heap.get(0);
+        return heap.isEmpty() || heap.get(0).dueEntry.nanos - nowNanos > 0 ? null : heap.get(0);
     }
 
     OptionalLong next() {
-        return heap.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heap.get(0).dueNanos);
+        return heap.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heap.get(0).dueEntry.nanos);
     }
 
     /** Releases memory after many attempts have ended. */
@@ -51,8 +67,8 @@ final class DueTimes {
     }
 
     private void rise(Attempt attempt) {
-        while (attempt.duePlace > 0) {
-            Attempt parent = heap.get((attempt.duePlace - 1) / 2);
+        while (attempt.dueEntry.place > 0) {
+            Attempt parent = heap.get((attempt.dueEntry.place - 1) / 2);
             if (!isBefore(attempt, parent)) {
                 return;
             }
@@ -61,8 +77,8 @@ final class DueTimes {
     }
 
     private void sink(Attempt attempt) {
-        while (2 * attempt.duePlace + 1 < heap.size()) {
-            Attempt child = earlierChild(attempt.duePlace);
+        while (2 * attempt.dueEntry.place + 1 < heap.size()) {
+            Attempt child = earlierChild(attempt.dueEntry.place);
             if (!isBefore(child, attempt)) {
                 return;
             }
@@ -80,17 +96,17 @@ final class DueTimes {
     }
 
     private void swap(Attempt one, Attempt other) {
-        int place = one.duePlace;
-        put(one, other.duePlace);
+        int place = one.dueEntry.place;
+        put(one, other.dueEntry.place);
         put(other, place);
     }
 
     private void put(Attempt attempt, int place) {
         heap.set(place, attempt);
-        attempt.duePlace = place;
+        attempt.dueEntry.place = place;
     }
 
     private static boolean isBefore(Attempt one, Attempt other) {
-        return one.dueNanos - other.dueNanos < 0;
+        return one.dueEntry.nanos - other.dueEntry.nanos < 0;
     }
 }

@@ -8,8 +8,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lanes {
 
+    /** An attempt's place in a lane. */
+    static final class Links {
+        private @Nullable Lane lane;
+        private @Nullable Attempt previous;
+        private @Nullable Attempt next;
+    }
+
     /** The attempts of one rank. */
-    final class Lane {
+    private final class Lane {
         private final int rank;
         private @Nullable Lane lower;
         private @Nullable Attempt first;
@@ -20,21 +27,21 @@ final class Lanes {
             this.lower = lower;
         }
 
-        void remove(Attempt attempt) {
-            join(attempt.previous, attempt.next);
-            attempt.previous = null;
-            attempt.next = null;
-            attempt.lane = null;
+        private void remove(Attempt attempt) {
+            join(attempt.links.previous, attempt.links.next);
+            attempt.links.previous = null;
+            attempt.links.next = null;
+            attempt.links.lane = null;
             while (top != null && top.first == null) {
                 top = top.lower;
             }
         }
 
         private void insert(@Nullable Attempt before, Attempt attempt, @Nullable Attempt after) {
-            if (attempt.lane != null) {
+            if (attempt.links.lane != null) {
                 throw new IllegalStateException("this attempt waits already");
             }
-            attempt.lane = this;
+            attempt.links.lane = this;
             join(before, attempt);
             join(attempt, after);
         }
@@ -44,12 +51,12 @@ final class Lanes {
             if (before == null) {
                 first = after;
             } else {
-                before.next = after;
+                before.links.next = after;
             }
             if (after == null) {
                 last = before;
             } else {
-                after.previous = before;
+                after.links.previous = before;
             }
         }
     }
@@ -57,19 +64,32 @@ final class Lanes {
     /** The highest lane that has attempts; lower ones may be empty. */
     private @Nullable Lane top;
 
+    /** Whether the attempt waits in any lanes. */
+    static boolean contains(Attempt attempt) {
+        return attempt.links.lane != null;
+    }
+
+    /** Removes the attempt from the lanes in which it waits. */
+    static void remove(Attempt attempt) {
+        if (attempt.links.lane == null) {
+            throw new IllegalStateException("this attempt does not wait");
+        }
+        attempt.links.lane.remove(attempt);
+    }
+
     /** Adds an attempt. Its place is searched from the front unless it is the newest, since all others return from the front. */
     void add(Attempt attempt) {
         Lane lane = laneOf(attempt.call().rank());
-        boolean isNew = !attempt.isRepeat() && attempt.id == 0;
+        boolean isNew = !attempt.isRepeat() && !attempt.wasSent();
         if (lane.last == null || (isNew ? !isOlder(attempt, lane.last) : isOlder(lane.last, attempt))) {
             lane.insert(lane.last, attempt, null);
             return;
         }
         Attempt after = lane.first;
         while (after != null && isOlder(after, attempt)) {
-            after = after.next;
+            after = after.links.next;
         }
-        lane.insert(after == null ? lane.last : after.previous, attempt, after);
+        lane.insert(after == null ? lane.last : after.links.previous, attempt, after);
     }
 
     /** The oldest attempt of the highest rank. */

@@ -92,10 +92,8 @@ public final class OngoingRequests {
         Call call = attempt.call();
         boolean late = false;
         if (!call.isRepeated()) {
-            call.queuedNanos = call.ageNanos(nowNanos);
-            late = !call.countedLate && running.isOverSlo(call.queuedNanos);
-            call.countedLate |= late;
-            if (attempt.id == 0) {
+            late = call.leavesQueue(nowNanos, running.isOverSlo(call.ageNanos(nowNanos)));
+            if (!attempt.wasSent()) {
                 running.history().budget().deposit(nowNanos);
             }
         }
@@ -126,7 +124,7 @@ public final class OngoingRequests {
     /** Retries the attempts at unreachable replicas. They stay there too, since the node may only have paused. */
     public void retryUnreachable(long nowNanos) {
         for (Attempt attempt : attempts.withSlots()) {
-            if (attempt.stage == Stage.SENT && !attempt.replica().isReachable()) {
+            if (attempt.stage() == Stage.SENT && !attempt.replica().isReachable()) {
                 repeat(attempt, CallEvent.RETRY_UNREACHABLE, nowNanos);
             }
         }
@@ -134,7 +132,7 @@ public final class OngoingRequests {
 
     /** The replica has answered, or has ended. The outcome is only decoded if the caller still waits. */
     void answered(Attempt attempt, Supplier<? extends RequestOutcome> decoded, long nowNanos) {
-        if (attempt.stage != Stage.SENT) {
+        if (attempt.stage() != Stage.SENT) {
             attempts.end(attempt, nowNanos);
             return;
         }
@@ -149,7 +147,7 @@ public final class OngoingRequests {
 
     /** The replica answered with streams: the attempt keeps its slot until the replica no longer has it. */
     void answeredWithStreams(Attempt attempt, Supplier<RequestOutcome> decoded, long reminderNanos, long nowNanos) {
-        if (attempt.stage == Stage.SENT) {
+        if (attempt.stage() == Stage.SENT) {
             RequestOutcome outcome = decoded.get();
             boolean failed = outcome instanceof Failure;
             running.history().record(attempt, failed ? Result.FAILED : Result.ANSWERED, nowNanos);
@@ -160,13 +158,13 @@ public final class OngoingRequests {
 
     /** The replica did not begin the attempt: it waits again, or ends if no caller waits for it. */
     void refused(Attempt attempt, long nowNanos) {
-        attempt.neverBegan = true;
-        if (attempt.stage != Stage.SENT) {
+        attempt.refused();
+        if (attempt.stage() != Stage.SENT) {
             attempts.end(attempt, nowNanos);
             return;
         }
         if (!attempt.call().isRepeated()) {
-            attempt.call().queuedNanos = Call.STILL_QUEUED;
+            attempt.call().returnsToQueue();
         }
         attempts.giveBack(attempt, nowNanos);
     }
@@ -186,9 +184,9 @@ public final class OngoingRequests {
     /** The deadline of an open attempt has passed. */
     void timedOut(Attempt attempt, long nowNanos) {
         Call call = attempt.call();
-        if (attempt.stage == Stage.WAITING) {
+        if (attempt.stage() == Stage.WAITING) {
             String why = running.isEmpty() ? running.detail() : "";
-            if (attempt.isDeferred) {
+            if (attempt.isDeferred()) {
                 running.history().overload().goesOn(nowNanos);
                 listener.happened(CallEvent.REFUSED_DEADLINE);
                 why = why.isEmpty() ? "the deployment is overloaded, and calls with more time left went first" : why;
@@ -206,7 +204,7 @@ public final class OngoingRequests {
     /** The caller gives up. No effect if it has been answered. */
     void cancel(Call call, long nowNanos) {
         call.attempts().filter(Attempt::isOpen).findFirst().ifPresent(attempt -> {
-            if (attempt.stage == Stage.WAITING || attempt.takeBack()) {
+            if (attempt.stage() == Stage.WAITING || attempt.takeBack()) {
                 finish(attempt, new Cancelled(deployment, false), nowNanos);
             } else {
                 attempts.keepSlot(attempt, Stage.ORPHANED, nowNanos);
@@ -217,7 +215,7 @@ public final class OngoingRequests {
 
     /** Ends an attempt that no replica has received. Its call fails unless it has another one. */
     void fail(Attempt attempt, Failure why, long nowNanos) {
-        attempt.neverBegan = true;
+        attempt.refused();
         if (attempt.call().openBeside(attempt).isEmpty()) {
             finish(attempt, why, nowNanos);
         } else {
@@ -240,7 +238,7 @@ public final class OngoingRequests {
     void failAll(Function<Boolean, Failure> why, long nowNanos) {
         failWaiting(why.apply(false), nowNanos);
         for (Attempt attempt : attempts.withSlots()) {
-            if (attempt.stage == Stage.SENT) {
+            if (attempt.stage() == Stage.SENT) {
                 fail(attempt, why.apply(true), nowNanos);
             } else {
                 attempts.end(attempt, nowNanos);
@@ -255,7 +253,7 @@ public final class OngoingRequests {
             repeat(attempt, reason, nowNanos);
         }
         if (RetryPolicy.awaitsOthers(attempt, failure)) {
-            attempt.failure = failure;
+            attempt.failed(failure);
             attempts.end(attempt, nowNanos);
         } else if (call.remainingNanos(nowNanos) <= 0) {
             // The handler's own calls time out together with this one, and their failure may arrive before the timer.
@@ -267,21 +265,21 @@ public final class OngoingRequests {
 
     /** Ends the attempt, and its call with it. The slot is free before the caller can make its next call. */
     private void finish(Attempt attempt, RequestOutcome outcome, long nowNanos) {
-        attempt.outcome = outcome;
+        attempt.decides(outcome);
         attempts.end(attempt, nowNanos);
         decide(attempt, outcome, nowNanos);
     }
 
     /** Answers the caller with the outcome of this attempt, and gives up the others. */
     private void decide(Attempt winner, RequestOutcome outcome, long nowNanos) {
-        winner.outcome = outcome;
+        winner.decides(outcome);
         RequestOutcome overall = winner.call().overall(outcome);
         for (Attempt loser : winner.call().openBeside(winner)) {
-            if (loser.stage == Stage.WAITING) {
+            if (loser.stage() == Stage.WAITING) {
                 attempts.end(loser, nowNanos);
                 continue;
             }
-            if (loser.id < winner.id && !(outcome instanceof Cancelled)) {
+            if (loser.id() < winner.id() && !(outcome instanceof Cancelled)) {
                 running.history().record(loser, Result.OVERTAKEN, nowNanos);
             }
             attempts.keepSlot(loser, Stage.ORPHANED, nowNanos);
@@ -291,9 +289,7 @@ public final class OngoingRequests {
     }
 
     private void answer(Call call, RequestOutcome outcome, long nowNanos) {
-        long took = call.ageNanos(nowNanos);
-        long waited = call.queuedNanos == Call.STILL_QUEUED ? took : call.queuedNanos;
-        listener.answered(call.context(), outcome, waited, took);
+        listener.answered(call.context(), outcome, call.waitedNanos(nowNanos), call.ageNanos(nowNanos));
         call.answer(outcome);
     }
 }

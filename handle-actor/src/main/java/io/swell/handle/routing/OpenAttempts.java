@@ -61,23 +61,18 @@ final class OpenAttempts {
      * @param late whether the meter counts it as over the SLO
      */
     void send(Attempt attempt, ReplicaLoad replica, boolean late, long nowNanos) {
-        attempt.move(Stage.WAITING, Stage.SENT);
-        if (attempt.lane != null) {
+        attempt.sentTo(replica, ++lastId, nowNanos);
+        if (Lanes.contains(attempt)) {
             queue.remove(attempt);
         }
-        attempt.id = ++lastId;
-        attempt.replica = replica;
-        attempt.sentNanos = nowNanos;
-        attempt.neverBegan = false;
-        withSlots.put(attempt.id, attempt);
+        withSlots.put(attempt.id(), attempt);
         meter.assigned(nowNanos, late);
     }
 
     /** The attempt returns its slot and waits again. */
     void giveBack(Attempt attempt, long nowNanos) {
-        attempt.move(Stage.SENT, Stage.WAITING);
         releaseSlot(attempt);
-        attempt.replica = null;
+        attempt.waitsAgain();
         schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
         queue.add(attempt);
         meter.returned(nowNanos);
@@ -85,26 +80,26 @@ final class OpenAttempts {
 
     /** The attempt keeps its slot, as {@code STREAMING} or {@code ORPHANED}, though no caller waits for it any more. */
     void keepSlot(Attempt attempt, Stage stage, long reminderNanos) {
-        attempt.move(Stage.SENT, stage);
+        attempt.keepsSlot(stage);
         streaming += stage == Stage.STREAMING ? 1 : 0;
         schedule(attempt, Due.REMINDER, reminderNanos);
     }
 
     /** Ends an attempt in any stage. The meter counts its {@link Attempt#outcome}. */
     void end(Attempt attempt, long nowNanos) {
-        boolean hadSlot = attempt.stage != Stage.WAITING;
-        streaming -= attempt.stage == Stage.STREAMING ? 1 : 0;
-        attempt.stage = Stage.ENDED;
+        boolean hadSlot = attempt.stage() != Stage.WAITING;
+        streaming -= attempt.stage() == Stage.STREAMING ? 1 : 0;
+        attempt.ended();
         dueTimes.remove(attempt);
         if (hadSlot) {
             releaseSlot(attempt);
         } else {
             queue.remove(attempt);
         }
-        if (hadSlot && !attempt.neverBegan) {
-            slotUsed.accept(nowNanos - attempt.sentNanos);
+        if (hadSlot && !attempt.neverBegan()) {
+            slotUsed.accept(nowNanos - attempt.sentNanos());
         }
-        count(attempt.outcome, hadSlot, nowNanos);
+        count(attempt.outcome(), hadSlot, nowNanos);
         if (peak > TRIMMED_ABOVE && queue.size() + withSlots.size() == 0) {
             withSlots = new HashMap<>();
             dueTimes.trim();
@@ -128,12 +123,7 @@ final class OpenAttempts {
 
     /** Replaces the attempt's due time. */
     void schedule(Attempt attempt, Due due, long atNanos) {
-        if (attempt.duePlace >= 0) {
-            dueTimes.remove(attempt);
-        }
-        attempt.due = due;
-        attempt.dueNanos = atNanos;
-        dueTimes.add(attempt);
+        dueTimes.set(attempt, due, atNanos);
     }
 
     /** The attempt that is due first; null if none is due. It stays due until it ends or gets another due time. */
@@ -161,7 +151,7 @@ final class OpenAttempts {
     }
 
     private void releaseSlot(Attempt attempt) {
-        withSlots.remove(attempt.id);
+        withSlots.remove(attempt.id());
         attempt.replica().release();
     }
 }

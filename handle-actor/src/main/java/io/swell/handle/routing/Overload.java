@@ -40,8 +40,8 @@ final class Overload {
 
     /** An attempt has timed out at its replica. */
     synchronized void timedOut(Attempt attempt, long nowNanos) {
-        long waited = attempt.call().ageNanos(attempt.sentNanos);
-        long had = attempt.call().remainingNanos(attempt.sentNanos);
+        long waited = attempt.call().ageNanos(attempt.sentNanos());
+        long had = attempt.call().remainingNanos(attempt.sentNanos());
         if (waited == 0) {
             return;
         }

@@ -13,18 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The load of one replica, as one process knows it. All handles of the process share it, on several threads.
  *
  * <p>Slots are reserved before a request is sent, and released exactly once when it has ended. A replica may still be
- * full with requests of other processes; it then refuses the request, and this process pauses. Most replicas queue the
- * process and offer it a slot later; until then nothing is sent. Others are tried again after a time that doubles with
- * each further refusal. An answer that does not mention the queue ends the pause.
+ * full with requests of other processes; it then refuses the request, and this process {@linkplain ReplicaPause pauses}.
  *
  * <p>Requests also wait while as much is under way to the replica's process as may be.
  *
  * <p>Times are {@link System#nanoTime()}.
  */
 public final class ReplicaLoad {
-
-    /** Until room that no message announces is checked for again: 10 ms, which is as exact as Akka's timer. */
-    static final long SHORTEST_PAUSE_NANOS = 10_000_000;
 
     /** For {@link KeyedChoice}: the hash of its id, and its recent calls with keys. */
     final long nameHash;
@@ -34,26 +29,17 @@ public final class ReplicaLoad {
     private final ReplicaId replica;
     private final AtomicInteger reserved = new AtomicInteger();
     private final ReplicaScore score = new ReplicaScore();
+    private final ReplicaPause pause = new ReplicaPause();
     private volatile BooleanSupplier connectionHasRoom = () -> true;
     private volatile boolean reachable = true;
     private volatile boolean draining;
     private volatile boolean listed = true;
-    private volatile boolean paused;
-    private volatile long pauseEndNanos;
-    private volatile int knownRank;
-    /** Slots that the replica reserved for this process; usable during a pause. */
-    private volatile int offered;
 
     /** Counts how calls end while a configuration is tried; null otherwise. */
     private volatile @Nullable CallCounts counts;
 
-    private long pauseNanos;
-
     /** Handles with attempts that are parked for this replica. */
     private volatile Set<WaitingLine.Waiter> parked = Set.of();
-
-    /** Until when the replica is not asked for a spare slot; null if it has never refused one. */
-    private volatile @Nullable Long sparePauseEndNanos;
 
     public ReplicaLoad(ReplicaId replica) {
         this.replica = replica;
@@ -74,25 +60,19 @@ public final class ReplicaLoad {
         return hasRoom(max, Integer.MIN_VALUE, nowNanos);
     }
 
-    /** The same for a request of this rank. It is sent during a pause if the replica knows only of lower ones. */
+    /** The same for a request of this rank. */
     boolean hasRoom(int max, int rank, long nowNanos) {
-        return couldHaveRoom(max) && (!isPaused(nowNanos) || rank > knownRank) && connectionHasRoom.getAsBoolean();
+        return couldHaveRoom(max) && !pause.holds(rank, nowNanos) && connectionHasRoom.getAsBoolean();
     }
 
-    /** Sets the rank with which this process waits at the replica. Too low a one only costs another refusal. */
-    void waitsWith(int rank) {
-        knownRank = rank;
-    }
-
-    /** The same for a request that may use spare slots. It does not wait for an offer, since all slots may wait for it. */
+    /** The same for a request that may use spare slots. */
     boolean hasSpareRoom(int max, long nowNanos) {
-        Long pauseEnd = sparePauseEndNanos;
-        return couldHaveRoom(max) && (pauseEnd == null || nowNanos - pauseEnd >= 0) && connectionHasRoom.getAsBoolean();
+        return couldHaveRoom(max) && !pause.holdsSpare(nowNanos) && connectionHasRoom.getAsBoolean();
     }
 
-    /** The replica refused a request that may use spare slots. */
-    void refusedSpare(long nowNanos) {
-        sparePauseEndNanos = nowNanos + SHORTEST_PAUSE_NANOS;
+    /** A pause is ended only by {@link #offered} and {@link #leaveLine}, which wake the handles that wait for this replica. */
+    ReplicaPause pause() {
+        return pause;
     }
 
     ReplicaScore score() {
@@ -110,9 +90,7 @@ public final class ReplicaLoad {
         while (taken < max) {
             int seen = reserved.compareAndExchange(taken, taken + 1);
             if (seen == taken) {
-                if (offered > 0) {
-                    takeOffer();
-                }
+                pause.sending();
                 return true;
             }
             taken = seen;
@@ -160,56 +138,21 @@ public final class ReplicaLoad {
         return handles;
     }
 
-    /**
-     * The replica had no free slot. Ignored during a pause, since that request was sent before it.
-     *
-     * @param minNanos length of the first pause
-     * @param maxNanos length of the longest pause
-     */
-    public synchronized void refused(long nowNanos, long minNanos, long maxNanos) {
-        if (isPaused(nowNanos)) {
-            return;
-        }
-        pauseNanos = pauseNanos == 0 ? minNanos : Math.min(maxNanos, 2 * pauseNanos);
-        pauseEndNanos = nowNanos + pauseNanos;
-        paused = true;
-    }
-
-    /**
-     * The replica has queued this process.
-     *
-     * @param patienceNanos after which this process tries again, since an offer may be lost
-     */
-    public synchronized void standInLine(long nowNanos, long patienceNanos) {
-        pauseEndNanos = nowNanos + patienceNanos;
-        paused = true;
-    }
-
     /** The replica reserved a slot for this process, which is no longer queued if no other process is. */
-    public synchronized void offered(boolean othersWait) {
-        if (!othersWait) {
-            endPause();
-        } else if (paused) {
-            offered++;
+    public void offered(boolean othersWait) {
+        if (othersWait) {
+            pause.offered();
+        } else {
+            pause.end();
+            wakeParked();
         }
     }
 
-    /** This process is not queued there: requests are sent at once. */
+    /** This process is not queued there: requests are sent immediately. */
     public void leaveLine() {
-        if (paused) {
-            endPause();
+        if (pause.end()) {
+            wakeParked();
         }
-    }
-
-    private synchronized void takeOffer() {
-        offered = Math.max(0, offered - 1);
-    }
-
-    private synchronized void endPause() {
-        pauseNanos = 0;
-        paused = false;
-        offered = 0;
-        wakeParked();
     }
 
     /** The replica accepts no new requests any more. */
@@ -243,14 +186,5 @@ public final class ReplicaLoad {
     /** Whether only a pause prevents requests. */
     boolean couldHaveRoom(int max) {
         return reserved.get() < max && isUsable();
-    }
-
-    boolean isPaused(long nowNanos) {
-        return paused && offered == 0 && nowNanos - pauseEndNanos < 0;
-    }
-
-    /** When to check again whether a request may be sent. */
-    long nextTryNanos(long nowNanos) {
-        return isPaused(nowNanos) ? pauseEndNanos : nowNanos + SHORTEST_PAUSE_NANOS;
     }
 }

@@ -61,8 +61,9 @@ final class ReplicaPicker {
         Tried canary = running.tried();
         ReplicaLoad chosen = canary != null && canary.share().isDue() ? reserve(canary.replicas(), this::fits) : null;
         boolean isCanary = chosen != null;
-        if (chosen == null && call.key != null) {
-            KeyedChoice choice = new KeyedChoice(running.replicas(), call.key);
+        String key = call.key();
+        if (chosen == null && key != null) {
+            KeyedChoice choice = new KeyedChoice(running.replicas(), key);
             ReplicaLoad preferred = mayWaitForKey() ? choice.first(it -> it.isUsable() && isSound(it)) : null;
             if (preferred != null && !fits(preferred)) {
                 return running.hasRoom(nowNanos) ? new WaitFor(List.of(preferred)) : WaitForAny.INSTANCE;
@@ -109,10 +110,10 @@ final class ReplicaPicker {
 
     /** Only a call that has had to wait anyway: others wait behind it, and use the slots that it leaves. */
     private boolean mayWaitForKey() {
-        return !call.takesAnyReplica
+        return !call.takesAnyReplica()
                 && !call.isRepeated()
                 && call.chain().spareSlots() == 0
-                && call.ageNanos(nowNanos) >= ReplicaLoad.SHORTEST_PAUSE_NANOS;
+                && call.ageNanos(nowNanos) >= ReplicaPause.SHORTEST_NANOS;
     }
 
     private boolean isSound(ReplicaLoad replica) {

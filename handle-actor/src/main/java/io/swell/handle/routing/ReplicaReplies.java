@@ -52,7 +52,9 @@ public final class ReplicaReplies {
         notePlace(attempt, reply.inLine(), now);
         if (reply.errorType().equals(HandlerFailed.REPLICA_STOPPED)) {
             attempt.replica().drains(); // before the controller says so
-            attempt.call().sawCrash |= reply.crashed();
+            if (reply.crashed()) {
+                attempt.call().replicaCrashed();
+            }
         }
         ongoing.answered(
                 attempt,
@@ -75,7 +77,7 @@ public final class ReplicaReplies {
             attempt.replica().drains();
         } else if (reply.inLine()) {
             attempt.replica().leaveLine(); // may use an offer that was missed
-            attempt.replica().standInLine(now, longestPause());
+            attempt.replica().pause().queued(now, longestPause());
         }
         dispatcher.tryLater(attempt, now);
         ongoing.replicas()
@@ -98,10 +100,10 @@ public final class ReplicaReplies {
 
     private void notePlace(Attempt answered, boolean inLine, long now) {
         if (inLine) {
-            if (!answered.replica().isPaused(now)) {
-                answered.replica().waitsWith(answered.call().rank());
+            if (!answered.replica().pause().holds(now)) {
+                answered.replica().pause().waitsWith(answered.call().rank());
             }
-            answered.replica().standInLine(now, longestPause());
+            answered.replica().pause().queued(now, longestPause());
         } else {
             answered.replica().leaveLine();
         }

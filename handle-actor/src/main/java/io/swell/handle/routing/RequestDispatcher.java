@@ -25,6 +25,16 @@ public final class RequestDispatcher {
     /** A call waits for the replica of its key for a tenth of the time that it has waited for any. */
     private static final int KEY_WAIT_DIVISOR = 10;
 
+    /** What follows from one look at the front of the queue. */
+    private enum Step {
+        /** An attempt was sent or parked, or the handle has only now joined the line and must look again. */
+        GO_ON,
+        /** The handle stays in the line, and is woken when it may send. */
+        WAIT_IN_LINE,
+        /** No attempt waits that could use the next free slot. */
+        LEAVE_LINE
+    }
+
     final OngoingRequests ongoing;
     final HandleSettings settings;
     private final CallQueue queue;
@@ -78,45 +88,17 @@ public final class RequestDispatcher {
         slotFreed(now); // it may have had a slot, or been the last waiting call
     }
 
-    /** Does what is due, then sends waiting attempts. */
+    /** Does what is due, then sends waiting attempts for as long as it is this handle's turn and there are slots. */
     public void dispatch(long now) {
-        for (Attempt due = ongoing.attempts.firstDue(now); due != null; due = ongoing.attempts.firstDue(now)) {
-            switch (due.due) {
-                case ANY_REPLICA -> endWaitForKey(due);
-                case HEDGE -> hedge(due, now);
-                case DEADLINE -> timeOut(due, now);
-                case REMINDER -> remind(due, now);
-            }
-        }
+        doWhatIsDue(now);
         nextTry = OptionalLong.empty();
-        RunningReplicas replicas = ongoing.replicas();
-        WaitingLine line = replicas.line();
-        // It stands in line even without replicas, so that the order holds when the first one has started.
-        while (queue.size() > 0 && replicas.isOfDeployment()) {
-            queue.defer(
-                    settings.reorderUnderOverload()
-                            ? replicas.history().overload().neededNanos(now)
-                            : 0,
-                    now);
-            if (line.hasOthers(turn)) {
-                joinLine(); // its first attempt may be another one by now
-            }
-            if (line.isTurnOf(turn) && !replicas.isEmpty() && sendOrParkNext(now)) {
-                Attempt first = queue.first();
-                if (first != null) {
-                    line.passOn(turn, first.level(), first.call().arrivedNanos());
-                }
-            } else if (queue.hasOnlyParked() && line.isTurnOf(turn) && replicas.hasRoom(now)) {
-                // The free slot is of no use here, so the turn goes to the next handle.
-                nextTry = replicas.nextTry(queue.parked(), now);
-                break;
-            } else if (!joinLine()) {
-                // It was in the line while it checked: slots released from here on wake the first handle.
-                nextTry = line.isTurnOf(turn) ? replicas.nextTry(first().call(), now) : nextTry;
-                return;
-            }
+        Step step;
+        do {
+            step = step(now);
+        } while (step == Step.GO_ON);
+        if (step == Step.LEAVE_LINE) {
+            line().leave(turn);
         }
-        line.leave(turn);
     }
 
     /** When {@link #dispatch} is due though nothing wakes the handle; empty for never. */
@@ -151,10 +133,10 @@ public final class RequestDispatcher {
     /** The replica or its connection had no room: the attempt waits again, and the replica gets none for a while. */
     void tryLater(Attempt attempt, long now) {
         ReplicaLoad replica = attempt.replica();
-        replica.refused(now, Nanos.of(settings.refusalBackoffMin()), Nanos.of(settings.refusalBackoffMax()));
-        replica.waitsWith(attempt.call().rank());
+        replica.pause().refused(now, Nanos.of(settings.refusalBackoffMin()), Nanos.of(settings.refusalBackoffMax()));
+        replica.pause().waitsWith(attempt.call().rank());
         if (attempt.call().chain().spareSlots() > 0) {
-            replica.refusedSpare(now);
+            replica.pause().refusedSpare(now);
         }
         ongoing.refused(attempt, now);
     }
@@ -163,6 +145,60 @@ public final class RequestDispatcher {
     void slotFreed(long now) {
         line().slotFreed(turn);
         dispatch(now);
+    }
+
+    private void doWhatIsDue(long now) {
+        for (Attempt due = ongoing.attempts.firstDue(now); due != null; due = ongoing.attempts.firstDue(now)) {
+            switch (due.dueEntry.due()) {
+                case ANY_REPLICA -> endWaitForKey(due);
+                case HEDGE -> hedge(due, now);
+                case DEADLINE -> timeOut(due, now);
+                case REMINDER -> remind(due, now);
+            }
+        }
+    }
+
+    private Step step(long now) {
+        RunningReplicas replicas = ongoing.replicas();
+        // It stands in line even without replicas, so that the order holds when the first one has started.
+        if (queue.size() == 0 || !replicas.isOfDeployment()) {
+            return Step.LEAVE_LINE;
+        }
+        reorder(now);
+        if (line().isTurnOf(turn) && !replicas.isEmpty() && sendOrParkNext(now)) {
+            passTurnOn();
+            return Step.GO_ON;
+        }
+        if (queue.hasOnlyParked() && line().isTurnOf(turn) && replicas.hasRoom(now)) {
+            // The free slot is of no use here, so the turn goes to the next handle.
+            nextTry = replicas.nextTry(queue.parked(), now);
+            return Step.LEAVE_LINE;
+        }
+        if (joinLine()) {
+            return Step.GO_ON; // a slot that was released before it joined has woken no handle
+        }
+        // It was in the line while it checked: slots released from here on wake the first handle.
+        if (line().isTurnOf(turn)) {
+            nextTry = replicas.nextTry(first().call(), now);
+        }
+        return Step.WAIT_IN_LINE;
+    }
+
+    /** Defers the attempts that would miss their deadline, and updates the handle's place, which is that of its first attempt. */
+    private void reorder(long now) {
+        Overload overload = ongoing.replicas().history().overload();
+        queue.defer(settings.reorderUnderOverload() ? overload.neededNanos(now) : 0, now);
+        if (line().hasOthers(turn)) {
+            joinLine();
+        }
+    }
+
+    /** Lets a handle with an older or more important attempt go first. */
+    private void passTurnOn() {
+        Attempt first = queue.first();
+        if (first != null) {
+            line().passOn(turn, first.level(), first.call().arrivedNanos());
+        }
     }
 
     /** False if no attempt has left the front of the queue. */
@@ -187,15 +223,15 @@ public final class RequestDispatcher {
     private void limitWaitForKey(Attempt parked, long now) {
         Call call = parked.call();
         long waitNanos = call.ageNanos(now) / KEY_WAIT_DIVISOR;
-        if (call.key != null && !call.isRepeated() && parked.due != Due.ANY_REPLICA) {
+        if (call.key() != null && !call.isRepeated() && parked.dueEntry.due() != Due.ANY_REPLICA) {
             ongoing.attempts.schedule(parked, Due.ANY_REPLICA, now + Math.min(waitNanos, call.remainingNanos(now) / 2));
         }
     }
 
     private void endWaitForKey(Attempt attempt) {
-        attempt.call().takesAnyReplica = true;
+        attempt.call().stopsWaitingForKey();
         ongoing.attempts.schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
-        if (attempt.stage == Stage.WAITING) {
+        if (attempt.stage() == Stage.WAITING) {
             queue.remove(attempt);
             queue.add(attempt);
         }
@@ -235,7 +271,7 @@ public final class RequestDispatcher {
         if (nextWaited == 0) {
             replica.leaveLine();
         } else {
-            replica.waitsWith(attempt.call().rank());
+            replica.pause().waitsWith(attempt.call().rank());
         }
         sender.execute(attempt, waited, nextWaited).ifPresent(why -> {
             if (why instanceof RequestOutcome.Rejected) {
@@ -249,7 +285,7 @@ public final class RequestDispatcher {
 
     /** How long the attempt counts as having waited, beside those of other processes. */
     private static long seniority(Attempt attempt, long now) {
-        return attempt.isDeferred ? 0 : attempt.call().ageNanos(now);
+        return attempt.isDeferred() ? 0 : attempt.call().ageNanos(now);
     }
 
     private void hedge(Attempt slow, long now) {
@@ -271,7 +307,7 @@ public final class RequestDispatcher {
 
     private void timeOut(Attempt attempt, long now) {
         ongoing.timedOut(attempt, now);
-        if (attempt.stage == Stage.ENDED && attempt.replica != null) {
+        if (attempt.stage() == Stage.ENDED && attempt.hasReplica()) {
             line().slotFreed(turn);
         }
     }

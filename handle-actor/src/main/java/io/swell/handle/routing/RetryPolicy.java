@@ -33,7 +33,7 @@ final class RetryPolicy {
         if (call.remainingNanos(nowNanos) <= 0
                 || call.chain().repeated()
                 || running.limits().routing().retryBudget() == 0
-                || call.openBeside(attempt).stream().anyMatch(other -> other.stage == Stage.WAITING || runs(other))) {
+                || call.openBeside(attempt).stream().anyMatch(other -> other.stage() == Stage.WAITING || runs(other))) {
             return false;
         }
         if (reason == CallEvent.RETRY_TRY_AGAIN) {
@@ -42,7 +42,7 @@ final class RetryPolicy {
         if (!isIdempotent(call, running) || call.runs() >= MOST_RUNS) {
             return false;
         }
-        boolean wouldBeSuspect = call.sawCrash || call.runs() + 1 == MOST_RUNS;
+        boolean wouldBeSuspect = call.sawCrash() || call.runs() + 1 == MOST_RUNS;
         return !wouldBeSuspect || running.workingFor(call, nowNanos).findAny().isPresent();
     }
 
@@ -51,7 +51,7 @@ final class RetryPolicy {
      * working replica alone. The loss of one node is no such sign, so its calls may go to the last replica.
      */
     static boolean isSuspect(Call call) {
-        return call.isRepeated() && (call.sawCrash || call.runs() >= MOST_RUNS);
+        return call.isRepeated() && (call.sawCrash() || call.runs() >= MOST_RUNS);
     }
 
     /** Whether a hedge would leave a free slot at a replica that has no attempt of the call. */
@@ -80,7 +80,7 @@ final class RetryPolicy {
     }
 
     private static boolean runs(Attempt attempt) {
-        return attempt.stage == Stage.SENT && attempt.replica().isReachable();
+        return attempt.stage() == Stage.SENT && attempt.replica().isReachable();
     }
 
     private static boolean isIdempotent(Call call, RunningReplicas running) {

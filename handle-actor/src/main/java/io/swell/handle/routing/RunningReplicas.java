@@ -116,7 +116,7 @@ public record RunningReplicas(
     /** When to check again for a replica that takes this call; empty if only the end of another one makes room. */
     OptionalLong nextTry(Call call, long nowNanos) {
         return call.chain().spareSlots() > 0
-                ? OptionalLong.of(nowNanos + ReplicaLoad.SHORTEST_PAUSE_NANOS)
+                ? OptionalLong.of(nowNanos + ReplicaPause.SHORTEST_NANOS)
                 : nextTry(replicas.stream(), nowNanos);
     }
 
@@ -129,7 +129,7 @@ public record RunningReplicas(
         int max = limits.maxOngoingRequests();
         return awaited
                 .filter(replica -> replica.couldHaveRoom(max))
-                .mapToLong(replica -> replica.nextTryNanos(nowNanos) - nowNanos)
+                .mapToLong(replica -> replica.pause().nextTryNanos(nowNanos) - nowNanos)
                 .min()
                 .stream()
                 .map(rest -> rest + nowNanos)

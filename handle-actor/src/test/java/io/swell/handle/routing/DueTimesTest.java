@@ -3,9 +3,11 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.swell.handle.routing.Attempt.Due;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,6 @@ class DueTimesTest {
     @Test
     void nothingIsDueBeforeItsTime() {
         Attempt request = dueAt(10);
-        dueTimes.add(request);
         assertThat(pollDue(9)).isNull();
         assertThat(dueTimes.next()).hasValue(10);
         assertThat(pollDue(10)).isSameAs(request);
@@ -29,46 +30,49 @@ class DueTimesTest {
 
     @Test
     void orderHoldsAcrossTheOverflowOfTheClock() {
-        Attempt before = dueAt(Long.MAX_VALUE - 1);
         Attempt after = dueAt(Long.MIN_VALUE + 1);
-        dueTimes.add(after);
-        dueTimes.add(before);
+        Attempt before = dueAt(Long.MAX_VALUE - 1);
         assertThat(pollDue(Long.MAX_VALUE)).isSameAs(before);
         assertThat(pollDue(Long.MAX_VALUE)).isNull();
         assertThat(pollDue(Long.MIN_VALUE + 1)).isSameAs(after);
     }
 
     @Test
-    void refusesDuplicateAndUnknownEntries() {
+    void aNewDueTimeReplacesTheOldOne() {
         Attempt request = dueAt(1);
+        dueTimes.set(request, Due.HEDGE, 5);
+        assertThat(pollDue(4)).isNull();
+        assertThat(pollDue(5)).isSameAs(request);
+        assertThat(request.dueEntry.due()).isEqualTo(Due.HEDGE);
         assertThatThrownBy(() -> dueTimes.remove(request)).isInstanceOf(IllegalStateException.class);
-        dueTimes.add(request);
-        assertThatThrownBy(() -> dueTimes.add(request)).isInstanceOf(IllegalStateException.class);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {21, 22, 23})
     void returnsDueEntriesInOrderWhileOthersLeave(long seed) {
         RandomGenerator chance = new SplittableRandom(seed);
-        List<Attempt> model = new ArrayList<>();
+        Map<Attempt, Long> model = new LinkedHashMap<>();
         for (long now = 0; now < 5_000; now++) {
             if (chance.nextInt(3) > 0) {
-                Attempt fresh = dueAt(now + chance.nextInt(200));
-                dueTimes.add(fresh);
-                model.add(fresh);
+                long at = now + chance.nextInt(200);
+                model.put(dueAt(at), at);
             }
             if (!model.isEmpty() && chance.nextInt(4) == 0) {
-                dueTimes.remove(model.remove(chance.nextInt(model.size())));
+                Attempt leaving = List.copyOf(model.keySet()).get(chance.nextInt(model.size()));
+                model.remove(leaving);
+                dueTimes.remove(leaving);
             }
             for (Attempt due = pollDue(now); due != null; due = pollDue(now)) {
-                long earliest = model.stream().mapToLong(r -> r.dueNanos).min().orElseThrow();
-                assertThat(due.dueNanos).as("at %d", now).isEqualTo(earliest).isLessThanOrEqualTo(now);
-                assertThat(model.remove(due)).isTrue();
+                long earliest = Collections.min(model.values());
+                assertThat(model.remove(due))
+                        .as("at %d", now)
+                        .isEqualTo(earliest)
+                        .isLessThanOrEqualTo(now);
             }
             assertThat(dueTimes.next().isPresent()).isEqualTo(!model.isEmpty());
         }
-        model.sort(Comparator.comparingLong(r -> r.dueNanos));
-        assertThat(dueTimes.next().orElse(-1)).isEqualTo(model.isEmpty() ? -1 : model.get(0).dueNanos);
+        assertThat(dueTimes.next())
+                .isEqualTo(model.values().stream().mapToLong(at -> at).min());
     }
 
     private @Nullable Attempt pollDue(long now) {
@@ -79,9 +83,9 @@ class DueTimesTest {
         return due;
     }
 
-    private static Attempt dueAt(long nanos) {
+    private Attempt dueAt(long nanos) {
         Attempt attempt = Loads.call(0, 0, 1).newAttempt();
-        attempt.dueNanos = nanos;
+        dueTimes.set(attempt, Due.DEADLINE, nanos);
         return attempt;
     }
 }

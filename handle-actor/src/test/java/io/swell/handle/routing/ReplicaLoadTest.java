@@ -56,9 +56,9 @@ class ReplicaLoadTest {
     @Test
     void refusalsOfRequestsSentBeforeTheBackOffCountAsOne() {
         backOffAfterRefusalAt(0);
-        load.refused(1, 10, 50);
-        load.refused(9, 10, 50);
-        assertThat(load.nextTryNanos(9)).isEqualTo(10);
+        load.pause().refused(1, 10, 50);
+        load.pause().refused(9, 10, 50);
+        assertThat(load.pause().nextTryNanos(9)).isEqualTo(10);
         assertThat(backOffAfterRefusalAt(10)).isEqualTo(20);
     }
 
@@ -73,7 +73,7 @@ class ReplicaLoadTest {
 
     @Test
     void theBackOffHoldsAcrossTheOverflowOfTheClock() {
-        load.refused(Long.MAX_VALUE - 4, 10, 50);
+        load.pause().refused(Long.MAX_VALUE - 4, 10, 50);
         assertThat(load.hasRoom(1, Long.MIN_VALUE)).isFalse();
         assertThat(load.hasRoom(1, Long.MIN_VALUE + 5)).isTrue();
     }
@@ -125,8 +125,8 @@ class ReplicaLoadTest {
 
     /** The length of the back-off after a refusal at this time. */
     private long backOffAfterRefusalAt(long now) {
-        load.refused(now, 10, 50);
-        long end = load.nextTryNanos(now);
+        load.pause().refused(now, 10, 50);
+        long end = load.pause().nextTryNanos(now);
         assertThat(load.hasRoom(Integer.MAX_VALUE, end - 1)).isFalse();
         assertThat(load.hasRoom(Integer.MAX_VALUE, end)).isTrue();
         return end - now;

@@ -91,8 +91,8 @@ class ReplicaPickerTest {
         switch (chance.nextInt(6)) {
             case 0 -> replica.drains();
             case 1 -> replica.setReachable(false);
-            case 2 -> replica.refused(NOW - 5, 10, 10);
-            case 3 -> replica.refused(NOW - 50, 10, 10);
+            case 2 -> replica.pause().refused(NOW - 5, 10, 10);
+            case 3 -> replica.pause().refused(NOW - 50, 10, 10);
             default -> {
                 // only its load limits its requests
             }

@@ -36,11 +36,11 @@ class RunningReplicasTest {
     @Test
     void theNextBackOffToEndIsThatOfAReplicaThatMayHaveRoom() {
         List<ReplicaLoad> replicas = Loads.replicas(5);
-        replicas.get(0).refused(0, 50, 50);
-        replicas.get(1).refused(0, 20, 20);
-        replicas.get(2).refused(0, 5, 5);
+        replicas.get(0).pause().refused(0, 50, 50);
+        replicas.get(1).pause().refused(0, 20, 20);
+        replicas.get(2).pause().refused(0, 5, 5);
         Loads.fill(replicas.get(2), 1);
-        replicas.get(3).refused(0, 5, 5);
+        replicas.get(3).pause().refused(0, 5, 5);
         replicas.get(3).drains();
         RunningReplicas table = Loads.table(1, replicas);
 
