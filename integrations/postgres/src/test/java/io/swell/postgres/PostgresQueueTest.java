@@ -125,13 +125,18 @@ class PostgresQueueTest extends WithPostgres {
 
     @Test
     void noJobWaitsForASlotInItsLastAttempt() throws SQLException {
-        add(200);
+        add(5_000);
         sql("UPDATE jobs SET attempts = 1");
+        // A row that was taken ahead and given back looks as before, except for the transaction that wrote it.
+        String givenBack = "SELECT id FROM jobs WHERE done_at IS NULL AND xmin::text <> '%s'"
+                .formatted(sql("SELECT xmin FROM jobs").get(0));
         wakeUps(queue);
 
-        for (int job = 0; job < 50; job++) {
+        await("a take of more jobs than were asked for").atMost(1, MINUTES).until(() -> {
             queue.doneAll(queue.take(1));
-        }
+            queue.doneAll(queue.take(1));
+            return !sql(givenBack).isEmpty();
+        });
 
         assertThat(sql("SELECT id FROM jobs WHERE done_at IS NULL AND attempts = 2"))
                 .isEmpty();

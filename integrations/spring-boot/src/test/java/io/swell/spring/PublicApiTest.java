@@ -8,8 +8,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The starter could have been written outside of this project. */
@@ -17,8 +19,8 @@ class PublicApiTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(io\\.swell[a-z.]*)` \\| ([^|]+) \\|");
 
-    /** Public members of the API's classes that are marked {@code @hidden}. */
-    private static final List<String> HIDDEN = List.of("controller", "handleBehavior", "restWith", "createSystem");
+    /** The name of the method or constructor below a Javadoc comment that has the tag {@code @hidden}. */
+    private static final Pattern HIDDEN = Pattern.compile("(?s)\\* @hidden\\b.*?\\*/.*?(?<![@\\w])(\\w+)\\(");
 
     private final JavaClasses starter = new ClassFileImporter()
             .importUrl(
@@ -38,13 +40,39 @@ class PublicApiTest {
     }
 
     @Test
-    void callsNoHiddenMember() {
+    void callsNoHiddenMember() throws IOException {
+        Set<String> hidden = hiddenMembers();
+        assertThat(hidden).contains("Swell.controller", "JsonClient.schemas", "DeploymentHandle.DeploymentHandle");
+
         assertThat(starter.stream()
-                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                         .filter(access -> isOfOtherModule(access.getTargetOwner()))
-                        .map(access -> access.getName()))
-                .contains("start")
-                .doesNotContainAnyElementsOf(HIDDEN);
+                        .map(access -> {
+                            String owner = access.getTargetOwner().getSimpleName();
+                            return owner + "." + access.getName().replace("<init>", owner);
+                        }))
+                .contains("NodeBuilder.start")
+                .doesNotContainAnyElementsOf(hidden);
+    }
+
+    /** As {@code Class.member}. The tag exists only in the sources, so these are read. */
+    private static Set<String> hiddenMembers() throws IOException {
+        Set<String> hidden = new HashSet<>();
+        try (Stream<Path> modules = Files.list(Path.of("../.."))) {
+            for (Path sources : modules.map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(sources)) {
+                    for (Path file : files.filter(Files::isRegularFile).toList()) {
+                        String type = file.getFileName().toString().replace(".java", "");
+                        HIDDEN.matcher(Files.readString(file))
+                                .results()
+                                .forEach(member -> hidden.add(type + "." + member.group(1)));
+                    }
+                }
+            }
+        }
+        return hidden;
     }
 
     private static boolean isOfOtherModule(JavaClass type) {

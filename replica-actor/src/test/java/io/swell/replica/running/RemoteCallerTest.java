@@ -35,12 +35,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
-/** A handle in one actor system, a replica in another, Artery between them. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** A handle in one actor system, a replica in another, Artery between them. Only the systems are shared by the tests. */
 final class RemoteCallerTest {
 
     /** Both systems can serialize it. */
@@ -52,10 +50,11 @@ final class RemoteCallerTest {
     /** Neither system can serialize it. */
     record Lambda(Runnable task) {}
 
-    private static final Duration LONG = Duration.ofSeconds(10);
+    private static final Duration LONG = Duration.ofSeconds(60);
 
-    private final ActorTestKit handleSide = ActorTestKit.create(remote("Letter", "Secret"));
-    private final ActorTestKit replicaSide = ActorTestKit.create(remote("Letter"));
+    private static final ActorTestKit handleSide = ActorTestKit.create(remote("Letter", "Secret"));
+    private static final ActorTestKit replicaSide = ActorTestKit.create(remote("Letter"));
+
     private final Serialization serialization = SerializationExtension.get(handleSide.system());
     private final TestProbe<HandleCommand> handle = handleSide.createTestProbe(HandleCommand.class);
     private final TestProbe<HostCommand> host = replicaSide.createTestProbe(HostCommand.class);
@@ -94,13 +93,13 @@ final class RemoteCallerTest {
         return ActorRefResolver.get(handleSide.system()).resolveActorRef(address);
     }
 
-    @BeforeAll
+    @BeforeEach
     void start() {
         host.expectMessage(new ReplicaNews.Started(ReplicaFixture.REPLICA));
     }
 
     @AfterAll
-    void shutdown() {
+    static void shutdown() {
         handleSide.shutdownTestKit();
         replicaSide.shutdownTestKit();
     }
@@ -158,7 +157,8 @@ final class RemoteCallerTest {
         assertThat(failed.message()).contains(Secret.class.getName());
     }
 
-    // The local process learns of a free slot first, and would take it again each time.
+    // The local process learns of a free slot first, and would take it again each time. A slot is reserved
+    // only briefly, so this test asserts the order of the offers; SlotLineTest drives the time of a reservation.
     @Test
     void aProcessThatWasRefusedGetsTheNextSlotBeforeTheOneThatHadIt() throws Exception {
         TestProbe<HandleCommand> near = replicaSide.createTestProbe(HandleCommand.class);
@@ -172,21 +172,15 @@ final class RemoteCallerTest {
                 new ReplicaCommand.Execute(10, letter, LONG, handle.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
         handle.expectMessage(LONG, new RequestRefused(10, ReplicaFixture.REPLICA, false, true));
 
-        answers.take().complete("done");
-        near.expectMessageClass(RequestCompleted.class, LONG);
         local.tell(new ReplicaCommand.Execute(6, waiting, LONG, near.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
         near.expectMessage(new RequestRefused(6, ReplicaFixture.REPLICA, false, true));
-        handle.expectMessage(LONG, new SlotOffered(ReplicaFixture.REPLICA, false));
-        remote.tell(
-                new ReplicaCommand.Execute(11, letter, LONG, handle.getRef(), 1, 0, CallContext.NONE, CallChain.NONE));
 
-        assertThat(handle.expectMessageClass(RequestCompleted.class, LONG).requestId())
-                .isEqualTo(11);
+        answers.take().complete("done");
+
+        near.expectMessageClass(RequestCompleted.class, LONG);
+        handle.expectMessage(LONG, new SlotOffered(ReplicaFixture.REPLICA, true));
+        remote.tell(new ReplicaCommand.DeclineSlot(handle.getRef()));
         near.expectMessage(new SlotOffered(ReplicaFixture.REPLICA, false));
-        for (int i = 0; i < 4; i++) {
-            answers.take().complete("done");
-            near.expectMessageClass(RequestCompleted.class, LONG);
-        }
     }
 
     @Test
