@@ -9,90 +9,126 @@ import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.testsupport.ForkedJvmCommand;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool in the middle of an upgrade: its provider lists a node of the released version and a present one. */
+/** A pool in the middle of an upgrade: the controller of each version removes a node of the other. */
 class PoolUpgradeIT {
-
-    /** The released version lacks the failure detector of the tests. */
-    private static final String SLOW_MACHINE =
-            FaultCluster.HEARTBEATS + "akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s";
 
     private static final String CALL = "the provider is to ";
 
-    /** Lists the nodes that the test starts, and prints what it should do. */
+    /** Lists the machines in a folder, where the test puts them, and prints what it is asked to do. */
     public static final class Printing implements NodeProvider {
 
-        private final List<Node> nodes =
-                new ArrayList<>(List.of(new Node("old", State.RUNNING), new Node("new", State.RUNNING)));
+        private final Path machines;
+        private int count;
 
-        public Printing(NodePoolConfig pool) {}
-
-        @Override
-        public NodeListing list() {
-            return new NodeListing(nodes.size(), nodes);
+        public Printing(NodePoolConfig pool) {
+            machines = Path.of(pool.providerConfig().getString("machines"));
         }
 
         @Override
-        public void growTo(int count) {
-            System.out.println(CALL + "grow to " + count);
+        public NodeListing list() throws IOException {
+            try (Stream<Path> files = Files.list(machines)) {
+                List<Node> nodes = files.map(file -> new Node(file.getFileName().toString(), State.RUNNING))
+                        .toList();
+                return new NodeListing(Math.max(count, nodes.size()), nodes);
+            }
         }
 
         @Override
-        public void remove(String id) {
-            nodes.removeIf(node -> node.id().equals(id));
-            System.out.println(CALL + "remove " + id);
+        public void growTo(int wanted) {
+            count = wanted;
+            System.out.println(CALL + "grow to " + wanted);
+        }
+
+        @Override
+        public void remove(String id) throws IOException {
+            if (Files.deleteIfExists(machines.resolve(id))) {
+                count = 0;
+                System.out.println(CALL + "remove " + id);
+            }
         }
     }
 
-    @Test
-    void onlyThePresentNodeIsRemovedAndNoCallFails(@TempDir Path folder) {
-        try (FaultCluster cluster = new FaultCluster("pool-upgrade", SLOW_MACHINE)) {
-            cluster.runFrom(ReleasedVersion.classPath());
-            NodeProcess first = cluster.start("first", "controller");
-            NodeProcess old = cluster.start("old", "handle, replica");
-            cluster.runFrom(ForkedJvmCommand.testsClassPath());
-            cluster.addSettings("swell.replica-host { pool = general, node-id = new }");
-            NodeProcess present = cluster.start("new", "handle, replica");
-            cluster.awaitReporting(old, present);
-            old.scale(12);
-            cluster.awaitReplicas(12, old);
-            old.load(16);
-            old.awaitServedBy(old, present); // under a controller that knows no pools
+    @TempDir
+    private Path machines;
 
-            cluster.addSettings(
-                    """
-                    swell.replica-host.pool = ""
-                    swell.node-pools.general {
-                      provider = "%s"
-                      resources.cpu = 8, max-nodes = 4, spare = 0, keep-empty = 1s, start-timeout = 1s
-                    }"""
-                            .formatted(Printing.class.getName()));
-            cluster.addSettings("swell.cluster.state-folder = \"" + folder + "\"");
-            NodeProcess controller = cluster.start("controller", "controller, handle");
-            cluster.awaitReporting(old, controller);
-            // A node of the released version leaves without handing over what it has saved.
-            controller.awaitKept(folder, "term controller ");
-            controller.awaitKept(folder, ":scale:12:");
+    @Test
+    void eachVersionScalesThePoolWithNodesOfTheOtherAndNoCallFails() throws IOException {
+        String released = ReleasedFaultNode.classPath();
+        String present = ForkedJvmCommand.testsClassPath();
+        String pool =
+                """
+                swell.node-pools.general {
+                  provider = "%s", provider-config.machines = "%s"
+                  resources.cpu = 8, max-nodes = 1, spare = 0, keep-empty = 1s
+                }"""
+                        .formatted(Printing.class.getName(), machines);
+        try (FaultCluster cluster = new FaultCluster("pool-upgrade", pool)) {
+            cluster.runFrom(released);
+            NodeProcess first = cluster.start("first", "controller");
+            NodeProcess caller = cluster.start("caller", "handle, replica");
+            cluster.awaitReporting(caller);
+            caller.load(16);
+
+            NodeProcess newer = grow(cluster, first, caller, "new", present);
+            shrink(cluster, first, caller, newer);
+            NodeProcess older = grow(cluster, first, caller, "old", released);
+
+            cluster.runFrom(present);
+            NodeProcess second = cluster.start("second", "controller, handle");
+            cluster.awaitReporting(caller, second);
             first.jvm().terminate();
-            old.awaitStatus(
-                    old.now(),
+            caller.awaitStatus(
+                    caller.now(),
                     "status of the present controller",
                     LONG,
                     status -> status.term() > 1 && status.running() == 12);
-            old.scale(8);
+            assertThat(calls(second)).isEmpty();
+            shrink(cluster, second, caller, older);
 
-            controller.jvm().awaitLine(CALL + "remove new", LONG);
-            cluster.awaitReplicas(8, old);
-            assertThat(present.hasRunningReplicas()).isFalse();
-            Histories.hasNoFailure(old.stopLoad(LONG));
-            assertThat(controller.jvm().output().all())
-                    .filteredOn(line -> line.contains(CALL))
-                    .containsExactly(CALL + "remove new");
+            Histories.hasNoFailure(caller.stopLoad(LONG));
+            assertThat(calls(first)).containsExactly("grow to 1", "remove new", "grow to 1");
+            assertThat(calls(second)).containsExactly("remove old");
         }
+    }
+
+    /** Asks for more replicas than the caller's node holds, and delivers the machine. */
+    private NodeProcess grow(
+            FaultCluster cluster, NodeProcess controller, NodeProcess caller, String id, String classPath)
+            throws IOException {
+        int from = controller.now();
+        caller.scale(12);
+        controller.jvm().output().awaitFrom(from, "a request for a node", LONG, line -> line.contains(CALL + "grow"));
+        Files.createFile(machines.resolve(id));
+        cluster.runFrom(classPath);
+        cluster.addSettings("swell.replica-host { pool = general, node-id = " + id + " }");
+        NodeProcess node = cluster.start(id, "replica");
+        cluster.addSettings("swell.replica-host { pool = \"\", node-id = \"\" }");
+        cluster.awaitReplicas(12, caller);
+        caller.awaitServedBy(node);
+        return node;
+    }
+
+    private static void shrink(FaultCluster cluster, NodeProcess controller, NodeProcess caller, NodeProcess node) {
+        caller.scale(4);
+        controller.jvm().awaitLine(CALL + "remove " + node.name(), LONG);
+        assertThat(node.hasRunningReplicas()).isFalse();
+        node.jvm().terminate();
+        node.jvm().awaitExit(LONG);
+        cluster.awaitReplicas(4, caller);
+    }
+
+    private static List<String> calls(NodeProcess controller) {
+        return controller.jvm().output().all().stream()
+                .filter(line -> line.startsWith(CALL))
+                .map(line -> line.substring(CALL.length()))
+                .toList();
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of version 0.2 are replaced under load, one by one, and one of them goes back. */
+/** Three nodes of version 0.3 are replaced under load, one by one, and one of them goes back. */
 class UpgradeIT {
 
     private static final String ALL_ROLES = "controller, handle, replica";
@@ -30,7 +30,7 @@ class UpgradeIT {
 
     @Test
     void replacingEachNodeFailsNoCallAndKeepsTargetsAndConfigurations() {
-        String released = ReleasedVersion.classPath();
+        String released = ReleasedFaultNode.classPath();
         String present = ForkedJvmCommand.testsClassPath();
         String settings = SLOW_MACHINE + "swell.cluster.state-folder = \"" + folder + "\"";
         try (FaultCluster cluster = new FaultCluster("upgrade", settings).withSeedNodes(3)) {

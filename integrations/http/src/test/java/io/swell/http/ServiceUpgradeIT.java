@@ -1,0 +1,210 @@
+package io.swell.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.NotUsed;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import com.typesafe.config.ConfigFactory;
+import io.swell.Swell;
+import io.swell.testsupport.ForkedJvm;
+import io.swell.testsupport.ForkedJvmCommand;
+import io.swell.testsupport.FreePorts;
+import io.swell.testsupport.ReleasedVersion;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The node of a service is replaced by one of the present version, while nodes of both versions call it from Java and over HTTP. */
+class ServiceUpgradeIT {
+
+    private static final Duration LONG = Duration.ofMinutes(3);
+
+    /** More than a stream sends before its reader asks for more. */
+    private static final int ELEMENTS = 1_000;
+
+    public record Order(String item, List<Integer> sizes, Optional<LocalDate> due, BigDecimal price) {}
+
+    public record Receipt(Order order, String node) {}
+
+    public static final class SoldOut extends Exception {
+        private static final long serialVersionUID = 1;
+
+        public SoldOut(String message) {
+            super(message);
+        }
+    }
+
+    public interface Shop {
+        Receipt buy(Order order) throws SoldOut;
+
+        Source<Integer, NotUsed> count(int to);
+    }
+
+    /** A program that uses only what the released version has. It calls the service for each line of its input. */
+    record ShopNode(String name) implements Shop {
+
+        @Override
+        public Receipt buy(Order order) throws SoldOut {
+            if (order.sizes().isEmpty()) {
+                throw new SoldOut("no " + order.item());
+            }
+            return new Receipt(order, name);
+        }
+
+        @Override
+        public Source<Integer, NotUsed> count(int to) {
+            return Source.range(1, to);
+        }
+
+        /** Takes the node's name and its configuration. */
+        public static void main(String[] arguments) throws Exception {
+            Swell swell = Swell.node(ConfigFactory.parseString(arguments[1]))
+                    .service("shop", Shop.class, replica -> new ShopNode(arguments[0]))
+                    .start();
+            System.out.println("url=" + swell.http().orElseThrow());
+            Shop shop = swell.client("shop", Shop.class);
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+            while (input.readLine() != null) {
+                try {
+                    System.out.println("java: " + call(shop, swell));
+                } catch (Exception e) {
+                    System.out.println("java: " + e);
+                }
+            }
+            Runtime.getRuntime().halt(0);
+        }
+
+        private static String call(Shop shop, Swell swell) throws Exception {
+            Order order =
+                    new Order("tea", List.of(2, 1), Optional.of(LocalDate.of(2027, 1, 2)), new BigDecimal("1.50"));
+            Receipt receipt = shop.buy(order);
+            List<Integer> numbers = shop.count(ELEMENTS)
+                    .runWith(Sink.seq(), swell.system())
+                    .toCompletableFuture()
+                    .get(LONG.toSeconds(), TimeUnit.SECONDS);
+            try {
+                return "unexpected " + shop.buy(new Order("milk", List.of(), Optional.empty(), BigDecimal.ONE));
+            } catch (SoldOut e) {
+                return "same order %s, whole stream %s, %s, by %s"
+                        .formatted(
+                                receipt.order().equals(order),
+                                numbers.equals(numbers()),
+                                e.getMessage(),
+                                receipt.node());
+            }
+        }
+    }
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<Integer> ports = FreePorts.several(4);
+    private final List<ForkedJvm> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stopNodes() {
+        nodes.forEach(ForkedJvm::close);
+    }
+
+    @Test
+    void callersOfBothVersionsGetTheSameAnswersFromReplicasOfBoth() throws Exception {
+        String released = ReleasedVersion.classPathWith(ShopNode.class);
+        String present = ForkedJvmCommand.testsClassPath();
+        ForkedJvm oldHost = start("old-host", "controller, handle, replica", released);
+        List<ForkedJvm> callers =
+                List.of(start("old-caller", "handle", released), start("new-caller", "handle", present));
+        for (ForkedJvm caller : callers) {
+            assertThat(callInAllWays(caller)).isEqualTo("old-host");
+        }
+
+        ForkedJvm newHost = start("new-host", "controller, handle, replica", present);
+        callInAllWays(newHost);
+        oldHost.terminate();
+
+        long deadline = System.nanoTime() + LONG.toNanos();
+        while (oldHost.isAlive() && System.nanoTime() - deadline < 0) {
+            for (ForkedJvm caller : callers) {
+                callInAllWays(caller);
+            }
+        }
+        assertThat(oldHost.isAlive()).as(oldHost::tail).isFalse();
+        for (ForkedJvm caller : callers) {
+            assertThat(callInAllWays(caller)).isEqualTo("new-host");
+        }
+    }
+
+    /** Returns the name of the node that answered the call from Java. */
+    private String callInAllWays(ForkedJvm caller) throws Exception {
+        int from = caller.output().position();
+        caller.send("call");
+        String java = caller.output().awaitFrom(from, "its answers", LONG, line -> line.startsWith("java: "));
+        assertThat(java).as(caller::tail).startsWith("java: same order true, whole stream true, no milk, by ");
+
+        String order = "{\"item\":\"tea\",\"sizes\":[2,1],\"due\":\"2027-01-02\",\"price\":1.50}";
+        assertThat(post(caller, "buy", order).body()).startsWith("{\"order\":" + order + ",\"node\":");
+        assertThat(post(caller, "count", String.valueOf(ELEMENTS)).body().lines())
+                .containsExactlyElementsOf(
+                        numbers().stream().map(String::valueOf).toList());
+        HttpResponse<String> soldOut = post(caller, "buy", order.replace("2,1", ""));
+        assertThat(soldOut.statusCode()).as(soldOut.body()).isEqualTo(422);
+        assertThat(soldOut.body()).contains("no tea");
+        return java.substring(java.lastIndexOf(' ') + 1);
+    }
+
+    private HttpResponse<String> post(ForkedJvm node, String method, String json) throws Exception {
+        URI url = URI.create(
+                node.awaitLine("the URL", LONG, line -> line.startsWith("url=")).substring(4));
+        return http.send(
+                HttpRequest.newBuilder(url.resolve("/shop/" + method))
+                        .POST(BodyPublishers.ofString(json))
+                        .timeout(LONG)
+                        .build(),
+                BodyHandlers.ofString());
+    }
+
+    private static List<Integer> numbers() {
+        return IntStream.rangeClosed(1, ELEMENTS).boxed().toList();
+    }
+
+    private ForkedJvm start(String name, String roles, String classPath) {
+        String config =
+                """
+                akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
+                akka.cluster {
+                  seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s]
+                  failure-detector.acceptable-heartbeat-pause = 60s
+                  shutdown-after-unsuccessful-join-seed-nodes = 5m
+                }
+                swell {
+                  cluster.state-folder = null
+                  handle.request-timeout = 2m
+                  http { enabled = true, port = 0 }
+                  deployments.shop { http = true, replicas = 1 }
+                }
+                """
+                        .formatted(ports.get(nodes.size()), ports.get(0), roles);
+        ForkedJvm node = ForkedJvm.of(ShopNode.class, name, config)
+                .jvmFlags("-Xmx192m")
+                .classPath(classPath)
+                .start(name);
+        nodes.add(node);
+        node.awaitLine("the URL", LONG, line -> line.startsWith("url="));
+        return node;
+    }
+}
