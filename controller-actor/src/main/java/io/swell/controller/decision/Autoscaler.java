@@ -36,6 +36,7 @@ public final class Autoscaler {
     private final Budgets budgets = new Budgets();
 
     private final PolicyStates policyStates = new PolicyStates();
+    private long revision;
     private long wallOffsetMillis = UNKNOWN;
     private long distrustedBeforeMicros = Long.MIN_VALUE;
     private Coverage lastCoverage = Coverage.complete(0);
@@ -82,6 +83,7 @@ public final class Autoscaler {
      */
     public void deploy(DeploymentId deployment, AutoscalingConfig config, int slots, long nowMicros) {
         Scaled scaled = deployments.deploy(deployment, config, slots, nowMicros);
+        revision++;
         scaled.metrics = scaled.state.policy().isCustom() ? metrics.of(deployment) : RecordedMetrics.NONE;
         scaled.keeper = scaled.state.policy().remembers() ? new PolicyStates.Keeper(scaled.state) : null;
         if (wallOffsetMillis != UNKNOWN) {
@@ -129,7 +131,13 @@ public final class Autoscaler {
     public void order(DeploymentId deployment, @Nullable ScalingOrder order, long nowMicros) {
         Scaled scaled = deployments.get(deployment);
         scaled.state.order(order, nowMicros);
+        revision++;
         deployments.touch(scaled);
+    }
+
+    /** Grows when a deployment is added, or gets another configuration or manual order. */
+    public long revision() {
+        return revision;
     }
 
     /** States of policies that must be saved now; see {@link PolicyStates}. */

@@ -285,6 +285,12 @@ public final class DeploymentScaler {
         return overrides.order(nowMicros);
     }
 
+    /** Whether an operator has set its number of replicas. */
+    public boolean isScaledByHand(long nowMicros) {
+        ScalingOrder order = order(nowMicros);
+        return order != null && order.kind() == ScalingOrder.Kind.SCALE;
+    }
+
     /** From now on the deployment claims replicas of a budget, and has what {@link #allot} gives it. */
     void join(String name) {
         budget = new BudgetMember(name);

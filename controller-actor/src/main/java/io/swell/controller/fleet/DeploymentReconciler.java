@@ -94,6 +94,7 @@ final class DeploymentReconciler {
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
         if (deployment.hasTarget()) {
+            deployment.checkFit();
             retire(
                     deployment,
                     deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
@@ -147,14 +148,15 @@ final class DeploymentReconciler {
         while (!queue.isEmpty()) {
             Lacking next = queue.remove();
             DeploymentState deployment = next.deployment;
-            Optional<Host> host = full.containsKey(deployment.template().resources())
+            Optional<Host> host = full.containsKey(deployment.reserved(deployment.template()))
                     ? Optional.empty()
                     : next.placement.choose(deployment.takeReserved());
-            if (host.isEmpty()) {
+            if (host.isPresent()) {
+                deployment.add(newReplica(deployment, deployment.template(), host.get(), now));
+            } else if (!overbook(deployment, now)) {
                 deployment.setPending(next.missing(), shortage(next, full));
                 continue;
             }
-            deployment.add(newReplica(deployment, deployment.template(), host.get(), now));
             deployment.oweRoom(deployment.roomOwed() - 1);
             next.started++;
             if (next.started < next.allowed) {
@@ -163,6 +165,18 @@ final class DeploymentReconciler {
                 deployment.setPending(0, "");
             }
         }
+    }
+
+    /** Where no node can be added, starts the first replica of a deployment that shares processors, and returns whether it did. */
+    private boolean overbook(DeploymentState deployment, long now) {
+        ReplicaTemplate template = deployment.template();
+        if (!deployment.mayOverbook() || hosts.supply().mayGrowFor(template.resources(), template.version())) {
+            return false;
+        }
+        Optional<Host> host = placement(deployment, template, Reservation.withoutCpu(template.resources()), now)
+                .choose();
+        host.ifPresent(chosen -> deployment.add(newReplica(deployment, template, chosen, now)));
+        return host.isPresent();
     }
 
     /**
@@ -175,11 +189,11 @@ final class DeploymentReconciler {
         if (awaitsProcessors(lacking.deployment, template)) {
             return "the processors of its nodes are used up, and no other node has room";
         }
-        String known = full.get(template.resources());
+        String known = full.get(lacking.deployment.reserved(template));
         String shortage = known == null ? lacking.placement.shortage() : known;
         Map<ProcessId, String> unable = hosts.unable(template.version());
         if (unable.isEmpty()) {
-            full.put(template.resources(), shortage);
+            full.put(lacking.deployment.reserved(template), shortage);
             return shortage;
         }
         return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " hosts: "
@@ -210,7 +224,7 @@ final class DeploymentReconciler {
         retire(
                 deployment,
                 RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
-                "its host leaves",
+                "it was replaced on another host",
                 now);
         retire(
                 deployment,
@@ -306,6 +320,10 @@ final class DeploymentReconciler {
     }
 
     private Placement placement(DeploymentState deployment, ReplicaTemplate template, long now) {
+        return placement(deployment, template, deployment.reserved(template), now);
+    }
+
+    private Placement placement(DeploymentState deployment, ReplicaTemplate template, ResourceAmounts need, long now) {
         String version = template.version();
         Map<ProcessId, Integer> slow = new HashMap<>();
         deployment
@@ -316,7 +334,7 @@ final class DeploymentReconciler {
                 hosts.all().stream()
                         .filter(host -> host.takesReplicas(version) && !(avoidsUsedUp && host.isUsedUp()))
                         .toList(),
-                template.resources(),
+                need,
                 deployment.replicas(
                         replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
                 host -> deployment.backoff().failuresOn(host) + slow.getOrDefault(host, 0));
@@ -338,8 +356,9 @@ final class DeploymentReconciler {
         for (Replica replica : victims) {
             String reason = replica.flaw().isEmpty() ? why : "replaced: " + replica.flaw();
             if (replica.life() instanceof Running running) {
-                boolean hasTime =
-                        replica.host().phase() == Phase.CLOSED && replica.flaw().isEmpty();
+                boolean movesByChoice = replica.host().phase() == Phase.CLOSED
+                        || (replica.hasOutgrownHost() && replica.host().isRemovable());
+                boolean hasTime = movesByChoice && replica.flaw().isEmpty();
                 long deadline = hasTime ? Micros.NEVER : drainDeadline(deployment, replica.version(), now);
                 deployment.move(replica, running.toDraining(now, deadline, reason));
             } else if (replica.isStarting() && workers.contains(deployment.id())) {

@@ -52,6 +52,7 @@ final class DeploymentState {
     /** Hosts with room for the replacements of replicas on a closed host. */
     private List<ProcessId> reserved = List.of();
 
+    private Reservation reservation = Reservation.FULL;
     private int pending;
     private String shortage = "";
     private String misfit = "";
@@ -90,7 +91,7 @@ final class DeploymentState {
         wanted = template;
         reconfiguration.restart();
         endTrial();
-        replicas.forEach(replica -> replica.hold(templateOf(replica.version()).resources()));
+        replicas.forEach(replica -> replica.hold(reserved(templateOf(replica.version()))));
         attention.touchUnplaced(); // they may hold less now
         backoff.reset();
         roomOwed = 0;
@@ -224,7 +225,59 @@ final class DeploymentState {
 
     void setTarget(int replicaCount) {
         forgone = Math.max(0, forgone - Math.max(0, target - replicaCount));
+        boolean hadSeveral = target > 1;
         target = replicaCount;
+        if (hadSeveral != (target > 1)) {
+            holdAnew();
+        }
+    }
+
+    /** Returns whether that is a change. */
+    boolean setReservation(Reservation changed) {
+        if (changed.equals(reservation)) {
+            return false;
+        }
+        reservation = changed;
+        holdAnew();
+        return true;
+    }
+
+    /** What a replica of that template reserves now. */
+    ResourceAmounts reserved(ReplicaTemplate template) {
+        return misfit.isEmpty() ? reservation.of(template.resources(), target) : template.resources();
+    }
+
+    /** Replicas that drain keep what they hold. */
+    private void holdAnew() {
+        for (Replica replica : replicas(Replica::isServing)) {
+            ResourceAmounts amounts = reserved(templateOf(replica.version()));
+            double growth = Reservation.cpu(amounts) - Reservation.cpu(replica.held());
+            replica.hold(amounts);
+            if (growth > 0) {
+                replica.grow();
+            } else if (growth < 0) {
+                attention.touchUnplaced();
+            }
+        }
+    }
+
+    void checkFit() {
+        replicas.forEach(
+                replica -> replica.checkFit(templateOf(replica.version()).resources()));
+    }
+
+    /**
+     * Whether a replica may start on a host whose processors are all reserved. Otherwise a deployment that has given up its processors
+     * could lose its only replica to a crash, or never be updated.
+     */
+    boolean mayOverbook() {
+        return reservation.mayShare()
+                && misfit.isEmpty()
+                && placed() <= 1
+                && count(replica -> replica.isServing()
+                                && isCurrent(replica)
+                                && !replica.host().isVacated())
+                        == 0;
     }
 
     /** The target as it was set. */
@@ -247,7 +300,7 @@ final class DeploymentState {
     /** Replicas that start or run on hosts that keep them. */
     int placed() {
         return count(replica ->
-                replica.isServing() && !isTried(replica) && !replica.host().isVacated());
+                replica.isServing() && !isTried(replica) && !replica.mustMove());
     }
 
     void reserve(List<ProcessId> hosts) {
@@ -318,7 +371,7 @@ final class DeploymentState {
     void add(Replica replica) {
         replicas.add(replica);
         replica.host().add(replica);
-        replica.hold(templateOf(replica.version()).resources());
+        replica.hold(reserved(templateOf(replica.version())));
         if (replica.isRunning()) {
             attention.routingChanged(id);
         }
@@ -394,7 +447,7 @@ final class DeploymentState {
                 && replicas.stream()
                         .allMatch(replica -> replica.isRunning()
                                 && isCurrent(replica)
-                                && !replica.host().isVacated());
+                                && !replica.mustMove());
     }
 
     /** The replica is gone; its resources are free. */
@@ -453,7 +506,7 @@ final class DeploymentState {
         return hosts.anyIsUsedUp()
                 && tried() == null
                 && count(replica -> replica.isServing()
-                                && (isOutdated(replica) || replica.host().isVacated()))
+                                && (isOutdated(replica) || replica.mustMove()))
                         == 0
                 && processors().isStarved();
     }

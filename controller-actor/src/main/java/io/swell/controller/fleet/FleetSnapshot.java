@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
@@ -76,13 +77,15 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     /**
      * The room that one version of a deployment needs.
      *
-     * @param resources of one replica
+     * @param resources that one replica reserves
      * @param needed replicas for which nodes are bought
      * @param placed replicas that start or run on open hosts
      * @param replacements further replicas that an update must start before it can drain old ones, and that found no room
      * @param canMove whether its replicas may be replaced elsewhere now: no update or trial runs, and starts succeed
      * @param lacksRoom whether a replica found no room
      * @param isStarved whether further replicas need a node whose processors are not used up
+     * @param declared resources of one replica; more than it reserves while the deployment is quiet
+     * @param hasOwnReserve whether its policy plans for the start of a node, so that {@code spare = auto} keeps no room for it
      */
     public record Demand(
             DeploymentId deployment,
@@ -93,7 +96,9 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             int replacements,
             boolean canMove,
             boolean lacksRoom,
-            boolean isStarved) {
+            boolean isStarved,
+            ResourceAmounts declared,
+            boolean hasOwnReserve) {
 
         public int missing() {
             return Math.max(0, needed - placed) + replacements;
@@ -101,11 +106,12 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     static FleetSnapshot of(
-            Hosts hosts, Collection<DeploymentState> deployments, ToIntFunction<DeploymentId> needed, long now) {
+            Hosts hosts, Collection<DeploymentState> deployments, ToIntFunction<DeploymentId> needed, Predicate<DeploymentId> hasOwnReserve, long now) {
         List<Demand> demands = new ArrayList<>(deployments.size());
         for (DeploymentState deployment : deployments) {
             if (deployment.isDeployed() && deployment.hasTarget()) {
-                demands.add(demand(deployment, needed.applyAsInt(deployment.id()), hosts, now));
+                DeploymentId id = deployment.id();
+                demands.add(demand(deployment, needed.applyAsInt(id), hasOwnReserve.test(id), hosts, now));
                 ReplicaTemplate tried = deployment.tried();
                 if (tried != null) {
                     demands.add(trial(deployment, tried));
@@ -120,7 +126,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 hosts.haveAllReported());
     }
 
-    private static Demand demand(DeploymentState deployment, int needed, Hosts hosts, long now) {
+    private static Demand demand(DeploymentState deployment, int needed, boolean hasOwnReserve, Hosts hosts, long now) {
         int placed = deployment.placed();
         int outdated = deployment.count(replica -> replica.isServing() && deployment.isOutdated(replica));
         int ending = deployment.count(
@@ -128,10 +134,13 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         boolean fails = !deployment.backoff().trouble().isEmpty();
         int starting = deployment.count(Replica::isStarting);
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
+        ResourceAmounts declared = deployment.template().resources();
+        // No node is bought for a quiet replica that no pool could hold once it is busy.
+        boolean isFullSize = needed > 1 || (placed == 0 && !hosts.supply().fits(declared));
         return new Demand(
                 deployment.id(),
                 deployment.template().version(),
-                deployment.template().resources(),
+                isFullSize ? declared : deployment.reserved(deployment.template()),
                 fails ? Math.min(needed, placed - starting + 1) : needed, // failing starts are tried one at a time
                 placed,
                 Math.max(
@@ -139,7 +148,9 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                         Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending),
                 outdated == 0 && !fails && !isStuck && deployment.tried() == null,
                 deployment.pending() > 0,
-                deployment.needsOtherProcessors(hosts));
+                deployment.needsOtherProcessors(hosts),
+                declared,
+                hasOwnReserve);
     }
 
     private static Demand trial(DeploymentState deployment, ReplicaTemplate tried) {
@@ -147,12 +158,14 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         return new Demand(
                 deployment.id(),
                 tried.version(),
-                tried.resources(),
+                deployment.reserved(tried),
                 deployment.triedReplicas(),
                 placed,
                 0,
                 false,
                 false,
+                false,
+                tried.resources(),
                 false);
     }
 

@@ -140,7 +140,12 @@ public record FleetView(
     private static String leaving(DeploymentState deployment) {
         int leaving = deployment.count(
                 replica -> replica.isRunning() && replica.host().isVacated());
-        return leaving == 0 ? "" : "%d on nodes that leave, until replaced".formatted(leaving);
+        if (leaving > 0) {
+            return "%d on nodes that leave, until replaced".formatted(leaving);
+        }
+        return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost()) == 0
+                ? ""
+                : "its load has outgrown the processors that it shares; the replica serves until it is replaced";
     }
 
     private static String pending(DeploymentState deployment) {

@@ -28,6 +28,8 @@ final class Replica {
     private String cycle = "";
     private String flaw = "";
     private boolean isReconfigurable;
+    private boolean hasGrown;
+    private boolean hasOutgrownHost;
     private @Nullable ReplicaPlace place;
 
     /** @param number grows with every replica: a higher one is newer */
@@ -87,6 +89,28 @@ final class Replica {
     void hold(ResourceAmounts amounts) {
         held = amounts;
         host.recount();
+    }
+
+    /** It reserves more processors than its host was chosen for. */
+    void grow() {
+        hasGrown = true;
+    }
+
+    /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
+    void checkFit(ResourceAmounts declared) {
+        if (hasGrown && isRunning()) {
+            hasOutgrownHost = Reservation.overbooks(this, declared);
+            hasGrown = hasOutgrownHost;
+        }
+    }
+
+    boolean hasOutgrownHost() {
+        return hasOutgrownHost;
+    }
+
+    /** Whether it serves only until it is replaced on another host. */
+    boolean mustMove() {
+        return hasOutgrownHost || host.isVacated();
     }
 
     boolean isStarting() {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -153,6 +154,26 @@ public final class ReplicaFleet {
         });
     }
 
+    /** Sets what the replicas of a deployment reserve. Until this is called, it is all that they declare. */
+    public void reserve(DeploymentId deployment, Reservation reservation) {
+        DeploymentState state = deployments.get(deployment);
+        if (state != null && state.setReservation(reservation)) {
+            attention.touch(deployment);
+        }
+    }
+
+    /** Processors that deployments use, as their hosts have measured; those that use little are missing. */
+    public Map<DeploymentId, Double> measuredCpu() {
+        Map<DeploymentId, Double> cpu = new HashMap<>();
+        for (Host host : hosts.all()) {
+            HostUse use = host.use();
+            if (use != null) {
+                use.deployments().forEach(share -> cpu.merge(share.deployment(), share.cpu(), Double::sum));
+            }
+        }
+        return cpu;
+    }
+
     /** Sets the node pools, before the first host reports. */
     public void setSupply(NodeSupply pools) {
         hosts.setSupply(pools);
@@ -220,9 +241,10 @@ public final class ReplicaFleet {
      * What the node planner sees.
      *
      * @param needed replicas of a deployment for which nodes are bought
+     * @param hasOwnReserve whether a deployment's policy plans for the start of a node
      */
-    public FleetSnapshot snapshot(ToIntFunction<DeploymentId> needed) {
-        return FleetSnapshot.of(hosts, deployments.values(), needed, latestMicros);
+    public FleetSnapshot snapshot(ToIntFunction<DeploymentId> needed, Predicate<DeploymentId> hasOwnReserve) {
+        return FleetSnapshot.of(hosts, deployments.values(), needed, hasOwnReserve, latestMicros);
     }
 
     /** Sets the processes that may have replicas. The fleet is complete once each has reported or is gone. */
@@ -459,7 +481,7 @@ public final class ReplicaFleet {
                 lacking.stream()
                         .filter(deployment -> deployment.misfit().isEmpty())
                         .map(deployment ->
-                                new NodeDemand.Unplaced(deployment.template().resources(), deployment.pending()))
+                                new NodeDemand.Unplaced(deployment.reserved(deployment.template()), deployment.pending()))
                         .toList());
         if (!isComplete() || deployments.values().stream().anyMatch(each -> each.isDeployed() && !each.hasTarget())) {
             return new NodeDemand(demand.present(), Math.max(1, hosts.members()));

@@ -60,7 +60,7 @@ final class RollingUpdate {
         return first(
                 surplus(census),
                 deployment,
-                r -> r.isServing() && deployment.isCurrent(r) && !r.host().isVacated());
+                r -> r.isServing() && deployment.isCurrent(r) && !r.mustMove());
     }
 
     /** Older replicas that the newer ones have replaced. */
@@ -92,7 +92,7 @@ final class RollingUpdate {
         return count <= 0
                 ? List.of()
                 : VictimOrder.rank(deployment.replicas(
-                                r -> r.isRunning() && r.host().isVacated() && !deployment.isTried(r)))
+                                r -> r.isRunning() && r.mustMove() && !deployment.isTried(r)))
                         .stream()
                         .sorted(Comparator.comparing(replica -> !replica.host().isLeaving()))
                         .limit(count)
@@ -146,7 +146,7 @@ final class RollingUpdate {
         }
         return hosts.all().stream()
                 .filter(host -> host.takesReplicas(deployment.template().version()))
-                .map(host -> sacrificeOn(host, candidates, deployment.template().resources()))
+                .map(host -> sacrificeOn(host, candidates, deployment.reserved(deployment.template())))
                 .filter(sacrifice -> !sacrifice.isEmpty())
                 .sorted(Comparator.<List<Replica>>comparingInt(List::size)
                         .thenComparingInt(RollingUpdate::requestsAtRisk))
@@ -185,7 +185,7 @@ final class RollingUpdate {
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {
         return replica -> replica.isRunning()
                 && deployment.isOutdated(replica)
-                && !replica.host().isVacated();
+                && !replica.mustMove();
     }
 
     private static List<Replica> first(int count, DeploymentState deployment, Predicate<Replica> which) {
@@ -221,7 +221,7 @@ final class RollingUpdate {
                 if (deployment.isTried(replica)) {
                     continue;
                 }
-                if (replica.host().isVacated()) {
+                if (replica.mustMove()) {
                     leaving += replica.isRunning() ? 1 : 0;
                 } else if (!deployment.isCurrent(replica)) {
                     outdated += replica.isRunning() ? 1 : 0;

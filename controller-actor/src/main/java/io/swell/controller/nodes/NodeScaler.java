@@ -11,6 +11,7 @@ import io.swell.controller.fleet.NodeDemand;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
@@ -44,6 +45,7 @@ public final class NodeScaler {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
+    private final QuietDeployments quiet;
     private final long beganMicros;
     private final Map<DeploymentId, BacklogOutlook> outlooks = new HashMap<>();
     private final Map<ResourceAmounts, Long> startMicros = new HashMap<>();
@@ -66,6 +68,7 @@ public final class NodeScaler {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
+        this.quiet = new QuietDeployments(autoscaler, fleet, specs, nowMicros);
         this.beganMicros = nowMicros;
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
@@ -101,6 +104,7 @@ public final class NodeScaler {
      * caller carries out {@link NodeCommand.Seal} and {@link NodeCommand.Call}.
      */
     public List<NodeCommand> plan(long nowMicros) {
+        quiet.update(nowMicros);
         fleet.forgoUnneeded(id -> need(id).replicas());
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();
@@ -116,7 +120,7 @@ public final class NodeScaler {
         if (isNew && reporters.fresh() < reporters.known()) {
             return List.of();
         }
-        FleetSnapshot snapshot = fleet.snapshot(this::toBuyFor);
+        FleetSnapshot snapshot = fleet.snapshot(this::toBuyFor, this::hasOwnReserve);
         List<NodeCommand> commands = planner.plan(
                 snapshot,
                 isNew ? List.of() : unread(snapshot, planner::isPool, nowMicros),
@@ -170,6 +174,11 @@ public final class NodeScaler {
         return new ReplicaNeed(Math.max(need.least(), Math.min(need.replicas(), most)), need.least());
     }
 
+    private boolean hasOwnReserve(DeploymentId id) {
+        DeploymentConfig config = specs.config(id);
+        return config != null && config.autoscaling().policy().equals(AutoscalingConfig.ADAPTIVE);
+    }
+
     private long startMicros(DeploymentConfig config) {
         return startMicros.computeIfAbsent(config.resources(), planner::startMicros);
     }
@@ -197,7 +206,7 @@ public final class NodeScaler {
         }
         Reporters reporters = autoscaler.load().reporters();
         boolean isBlind = reporters.fresh() < reporters.known()
-                || !unread(fleet.snapshot(id -> 0), pool -> true, nowMicros).isEmpty();
+                || !unread(fleet.snapshot(id -> 0, id -> false), pool -> true, nowMicros).isEmpty();
         return new NodeDemand(demand.present(), isBlind ? 1 : 0);
     }
 

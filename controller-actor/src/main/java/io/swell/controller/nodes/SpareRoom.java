@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps room free in each pool, as replicas on paper of the size that the pool holds most of: free fragments in which none fits
- * are no reserve. Replicas that run although they are not needed are a reserve already.
+ * are no reserve. Replicas that run although they are not needed are a reserve already. {@code spare = auto} follows only the
+ * deployments whose policy has no reserve of its own.
  */
 final class SpareRoom {
 
@@ -19,7 +20,7 @@ final class SpareRoom {
 
     /** Of one pool, in nodes. */
     private static final class Tally {
-        double needed;
+        double withoutReserve;
         double surplus;
 
         @Nullable
@@ -34,9 +35,9 @@ final class SpareRoom {
         Map<Pool, Tally> tallies = tally(layout, deployments);
         for (Pool pool : pools) {
             Tally tally = tallies.getOrDefault(pool, new Tally());
-            double nodes = pool.spareFor(tally.needed, now) - tally.surplus;
+            double nodes = pool.spareFor(tally.withoutReserve, now) - tally.surplus;
             Demand like = tally.largest;
-            Shape shape = layout.shapes.of(like == null ? pool.config().resources() : like.resources());
+            Shape shape = layout.shapes.of(like == null ? pool.config().resources() : like.declared());
             int replicas = (int) Math.ceil(nodes * layout.fitting(pool, shape) - 1e-6);
             if (replicas > 0) {
                 layout.place(new Missing(shape, like == null ? "" : like.version(), replicas, PURPOSE), List.of(pool));
@@ -46,7 +47,7 @@ final class SpareRoom {
 
     /** The pool that would grow for one more replica; empty for none. */
     static Optional<Pool> homeOf(Layout layout, Demand demand) {
-        Shape shape = layout.shapes.of(demand.resources());
+        Shape shape = layout.shapes.of(demand.declared());
         return layout.cheapest(
                 layout.poolsFor(shape, demand.version()), new Missing(shape, demand.version(), 1, PURPOSE));
     }
@@ -56,12 +57,12 @@ final class SpareRoom {
         Map<Shape, Optional<Pool>> homes = new HashMap<>();
         for (Demand demand : deployments) {
             Shape shape = layout.shapes.of(demand.resources());
-            Pool home = homes.computeIfAbsent(shape, first -> homeOf(layout, demand))
+            Pool home = homes.computeIfAbsent(layout.shapes.of(demand.declared()), first -> homeOf(layout, demand))
                     .orElse(null);
             if (home != null && !shape.isNothing()) {
                 Tally tally = tallies.computeIfAbsent(home, first -> new Tally());
                 double share = 1.0 / layout.fitting(home, shape);
-                tally.needed += share * demand.needed();
+                tally.withoutReserve += demand.hasOwnReserve() ? 0 : share * demand.needed();
                 tally.surplus += share * Math.max(0, demand.placed() - demand.needed());
                 if (share * demand.needed() > tally.ofLargest) {
                     tally.largest = demand;

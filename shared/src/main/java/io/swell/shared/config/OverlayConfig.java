@@ -16,18 +16,29 @@ import java.util.stream.Collectors;
  * @param recommendOnly whether decisions are only reported and not carried out
  * @param fallback fewest replicas while the load is unknown; empty to keep the present ones
  * @param stopAtBottleneck whether replicas that bring no more answers are taken away
+ * @param shareWhenQuiet whether a single, mostly idle replica reserves only the processors that its load needs
  */
 public record OverlayConfig(
         List<ScheduleWindow> schedule,
         boolean recommendOnly,
         Optional<FallbackConfig> fallback,
-        boolean stopAtBottleneck) {
+        boolean stopAtBottleneck,
+        boolean shareWhenQuiet) {
 
     /** Overrides nothing. */
     public static final OverlayConfig NONE = new OverlayConfig(List.of(), false, Optional.empty());
 
     public OverlayConfig {
         schedule = List.copyOf(schedule);
+    }
+
+    /** With the default of {@code share-when-quiet}. */
+    public OverlayConfig(
+            List<ScheduleWindow> schedule,
+            boolean recommendOnly,
+            Optional<FallbackConfig> fallback,
+            boolean stopAtBottleneck) {
+        this(schedule, recommendOnly, fallback, stopAtBottleneck, true);
     }
 
     /** Without {@code stop-at-bottleneck}. */
@@ -75,7 +86,8 @@ public record OverlayConfig(
         Optional<Optional<FallbackConfig>> fallback = FallbackConfig.read(autoscaling.section("fallback"));
         boolean recommendOnly = autoscaling.read("recommend-only", ValueType.TRUTH);
         boolean stopAtBottleneck = autoscaling.read("stop-at-bottleneck", ValueType.TRUTH);
+        boolean shareWhenQuiet = autoscaling.read("share-when-quiet", ValueType.TRUTH);
         return schedule.flatMap(windows ->
-                fallback.map(replicas -> new OverlayConfig(windows, recommendOnly, replicas, stopAtBottleneck)));
+                fallback.map(replicas -> new OverlayConfig(windows, recommendOnly, replicas, stopAtBottleneck, shareWhenQuiet)));
     }
 }

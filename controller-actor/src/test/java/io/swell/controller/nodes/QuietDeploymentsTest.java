@@ -1,0 +1,219 @@
+package io.swell.controller.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.LoadCounters;
+import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.columns.LoadColumns;
+import io.swell.shared.protocol.columns.PackedLoad;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deployments d0, d1… have one replica of five slots, which declares one processor. */
+class QuietDeploymentsTest {
+
+    private static final String POOL = "node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, keep-empty = 10s }\n";
+    private static final IntUnaryOperator IDLE = deployment -> 0;
+    private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
+
+    private PooledCluster cluster = new PooledCluster("");
+    private String[] names = {};
+    private long[] integrals = {};
+    private long sequence;
+
+    private void start(int deployments, String hocon) {
+        names = IntStream.range(0, deployments).mapToObj(i -> "d" + i).toArray(String[]::new);
+        cluster = new PooledCluster(IntStream.range(0, deployments)
+                        .mapToObj(i -> "deployments.d" + i + " {}\n")
+                        .collect(Collectors.joining())
+                + hocon);
+        connect();
+    }
+
+    private void connect() {
+        integrals = new long[names.length];
+        sequence = 0;
+        for (String name : names) {
+            cluster.autoscaler.order(new DeploymentId(name), null, cluster.now);
+        }
+        cluster.autoscaler.load().admit(CALLER, true, true);
+    }
+
+    /** @param running by deployment, its requests in service */
+    private void play(int seconds, IntUnaryOperator running) {
+        for (int second = 0; second < seconds; second++) {
+            LoadColumns columns = LoadColumns.ofSize(names.length);
+            for (int i = 0; i < names.length; i++) {
+                long[] counters = new long[LoadCounters.REPORTED];
+                counters[LoadCounters.RUNNING] = running.applyAsInt(i);
+                counters[LoadCounters.RUNNING_MICROS] = integrals[i];
+                integrals[i] += counters[LoadCounters.RUNNING] * Times.SECOND;
+                columns.set(i, i, 1, new LoadSnapshot(counters));
+            }
+            MetricsReport report = new MetricsReport(
+                    CALLER, sequence + 1, sequence++, 0, 1, cluster.now, Term.NONE, 0, false, 0, names, PackedLoad.of(columns));
+            cluster.autoscaler.load().record(report, cluster.now);
+            cluster.run(1);
+        }
+    }
+
+    private long starts() {
+        return cluster.orders.stream()
+                .filter(ReplicaOperation.Start.class::isInstance)
+                .map(ReplicaOperation::replica)
+                .distinct()
+                .count();
+    }
+
+    private double leastFreeCpu() {
+        return cluster.fleet.rooms().stream()
+                .mapToDouble(host -> host.free().getOrDefault("cpu", 0.0))
+                .min()
+                .orElseThrow();
+    }
+
+    private void assertAllRun() {
+        assertThat(names).allMatch(name -> cluster.running(name) >= 1);
+    }
+
+    @Test
+    void fiftyIdleDeploymentsRunOnOneNode() {
+        start(50, POOL);
+
+        play(60, IDLE);
+
+        assertAllRun();
+        assertThat(cluster.platform().orders).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"autoscaling.share-when-quiet = false", "resources.gpu = 1", "resources.memory = 1G"})
+    void theSwitchAndOtherResourcesKeepReplicasApart(String setting) {
+        start(6, POOL + "node-pools.general.resources { gpu = 2, memory = 2G }\ndeployment-defaults." + setting);
+
+        play(60, IDLE);
+
+        assertAllRun();
+        assertThat(cluster.platform().orders).isEqualTo(3);
+    }
+
+    @Test
+    void busyDeploymentsMoveToNewNodesWithoutAGapAndShareAgainWhenTheyAreQuiet() {
+        start(20, POOL);
+        play(60, IDLE);
+
+        for (int second = 0; second < 150; second++) {
+            play(1, deployment -> deployment < 5 ? 4 : 0);
+            assertAllRun();
+        }
+        assertThat(cluster.hosts()).hasSize(3);
+        assertThat(leastFreeCpu()).isGreaterThan(-0.25);
+
+        play(400, IDLE);
+        assertAllRun();
+        assertThat(cluster.hosts()).hasSize(1);
+    }
+
+    @Test
+    void manySlightlyBusyDeploymentsGetNodesForTwiceTheirLoad() {
+        start(20, POOL);
+        play(60, IDLE);
+
+        play(300, deployment -> 1);
+
+        assertAllRun();
+        assertThat(cluster.hosts()).as("for 4 busy processors").hasSizeBetween(3, 5);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void aLightRandomLoadMovesNoReplica(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        start(20, POOL);
+        play(60, IDLE);
+
+        play(600, deployment -> random.nextInt(6) == 0 ? 1 : 0);
+
+        assertThat(starts()).isEqualTo(20);
+        assertThat(cluster.platform().orders).isOne();
+    }
+
+    @Test
+    void measuredProcessorsCountThoughNoSlotIsBusy() {
+        start(2, POOL);
+        play(60, IDLE);
+        HostUse.Share computing = new HostUse.Share(new DeploymentId("d0"), 1, 0.9, false, 0);
+
+        cluster.fleet.hostUsed(cluster.hosts().get(0).process, new HostUse(2, 0.9, false, 0, 0, List.of(computing)));
+        play(90, IDLE);
+
+        assertThat(leastFreeCpu()).isBetween(0.99, 1.0);
+    }
+
+    @Test
+    void aNewControllerOrdersAndMovesNothing() {
+        start(20, POOL);
+        play(200, deployment -> deployment < 3 ? 4 : 0);
+        long starts = starts();
+
+        cluster.replaceController();
+        connect();
+        play(200, deployment -> deployment < 3 ? 4 : 0);
+
+        assertThat(starts()).isEqualTo(starts);
+        assertThat(cluster.platform().orders).isEqualTo(2);
+        assertThat(cluster.hosts()).hasSize(2);
+    }
+
+    @Test
+    void twoDeploymentsRunOnOneProcessorAndAreUpdatedWhileOneIsBusy() {
+        start(2, "");
+        SimulatedHost host = cluster.addOutside("only", 1);
+        play(120, deployment -> deployment == 0 ? 5 : 0);
+        assertThat(cluster.fleet.unplaced()).isEmpty();
+
+        cluster.update("d0", "2");
+        cluster.update("d1", "2");
+        play(60, deployment -> deployment == 0 ? 5 : 0);
+
+        assertAllRun();
+        assertThat(host.replicas.values()).hasSize(2).allMatch(replica -> replica.version.equals("2"));
+    }
+
+    @Test
+    void aBusyReplicaWithNowhereToGoServesOnAndAsksForANode() {
+        start(2, "");
+        cluster.addOutside("only", 1);
+
+        play(120, deployment -> 5);
+
+        assertAllRun();
+        assertThat(starts()).isEqualTo(2);
+        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isEqualTo(2);
+
+        play(120, IDLE);
+        assertThat(cluster.fleet.unplaced()).isEmpty();
+        assertThat(starts()).isEqualTo(2);
+    }
+
+    @Test
+    void ordersNoNodeThatCouldNotHoldTheReplicaWhenItIsBusy() {
+        start(1, POOL + "deployments.d0.resources.cpu = 3");
+
+        play(60, IDLE);
+
+        assertThat(cluster.platform().orders).isZero();
+    }
+}
