@@ -268,7 +268,8 @@ class ControllerActorTest {
         controller.tell(new ControllerCommand.GetHosts(cluster.process.address(), asker.getRef()));
 
         asker.expectMessage(new HostsAnswer(
-                List.of(new HostStatus(cluster.process.address(), 1, Map.of("cpu", 8.0), Map.of("cpu", 8 - 1.0 / 256))), true));
+                List.of(new HostStatus(cluster.process.address(), 1, Map.of("cpu", 8.0), Map.of("cpu", 8 - 1.0 / 256))),
+                true));
         asker.expectMessage(new HostsAnswer(List.of(), true));
     }
 

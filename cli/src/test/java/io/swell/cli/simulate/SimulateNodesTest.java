@@ -22,7 +22,7 @@ class SimulateNodesTest {
             swell.node-pools.general { resources.cpu = 2, max-nodes = 9, spare = 0, keep-empty = 10s, price-per-hour = 0.5 }
             swell.deployment-defaults {
               handler = Unknown, resources.cpu = 1, max-ongoing-requests = 4
-              autoscaling { min-replicas = 1, max-replicas = 20, target-ongoing-requests = 2
+              autoscaling { share-when-quiet = false, min-replicas = 1, max-replicas = 20, target-ongoing-requests = 2
                             look-back-period = 5s, upscale-delay = 2s, downscale-delay = 20s }
             }
             swell.deployments { web.autoscaling {}, api.autoscaling {} }

@@ -299,8 +299,7 @@ final class DeploymentState {
 
     /** Replicas that start or run on hosts that keep them. */
     int placed() {
-        return count(replica ->
-                replica.isServing() && !isTried(replica) && !replica.mustMove());
+        return count(replica -> replica.isServing() && !isTried(replica) && !replica.mustMove());
     }
 
     void reserve(List<ProcessId> hosts) {
@@ -445,9 +444,7 @@ final class DeploymentState {
                 && replicas.size() == target()
                 && backoff.trouble().isEmpty()
                 && replicas.stream()
-                        .allMatch(replica -> replica.isRunning()
-                                && isCurrent(replica)
-                                && !replica.mustMove());
+                        .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());
     }
 
     /** The replica is gone; its resources are free. */
@@ -505,9 +502,7 @@ final class DeploymentState {
     boolean needsOtherProcessors(Hosts hosts) {
         return hosts.anyIsUsedUp()
                 && tried() == null
-                && count(replica -> replica.isServing()
-                                && (isOutdated(replica) || replica.mustMove()))
-                        == 0
+                && count(replica -> replica.isServing() && (isOutdated(replica) || replica.mustMove())) == 0
                 && processors().isStarved();
     }
 

@@ -106,7 +106,11 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     static FleetSnapshot of(
-            Hosts hosts, Collection<DeploymentState> deployments, ToIntFunction<DeploymentId> needed, Predicate<DeploymentId> hasOwnReserve, long now) {
+            Hosts hosts,
+            Collection<DeploymentState> deployments,
+            ToIntFunction<DeploymentId> needed,
+            Predicate<DeploymentId> hasOwnReserve,
+            long now) {
         List<Demand> demands = new ArrayList<>(deployments.size());
         for (DeploymentState deployment : deployments) {
             if (deployment.isDeployed() && deployment.hasTarget()) {

@@ -480,8 +480,8 @@ public final class ReplicaFleet {
                 hosts.all(),
                 lacking.stream()
                         .filter(deployment -> deployment.misfit().isEmpty())
-                        .map(deployment ->
-                                new NodeDemand.Unplaced(deployment.reserved(deployment.template()), deployment.pending()))
+                        .map(deployment -> new NodeDemand.Unplaced(
+                                deployment.reserved(deployment.template()), deployment.pending()))
                         .toList());
         if (!isComplete() || deployments.values().stream().anyMatch(each -> each.isDeployed() && !each.hasTarget())) {
             return new NodeDemand(demand.present(), Math.max(1, hosts.members()));

@@ -57,10 +57,7 @@ final class RollingUpdate {
     }
 
     static List<Replica> surplus(DeploymentState deployment, Census census) {
-        return first(
-                surplus(census),
-                deployment,
-                r -> r.isServing() && deployment.isCurrent(r) && !r.mustMove());
+        return first(surplus(census), deployment, r -> r.isServing() && deployment.isCurrent(r) && !r.mustMove());
     }
 
     /** Older replicas that the newer ones have replaced. */
@@ -91,8 +88,7 @@ final class RollingUpdate {
         int count = replacedCount(deployment, census, hosts);
         return count <= 0
                 ? List.of()
-                : VictimOrder.rank(deployment.replicas(
-                                r -> r.isRunning() && r.mustMove() && !deployment.isTried(r)))
+                : VictimOrder.rank(deployment.replicas(r -> r.isRunning() && r.mustMove() && !deployment.isTried(r)))
                         .stream()
                         .sorted(Comparator.comparing(replica -> !replica.host().isLeaving()))
                         .limit(count)
@@ -183,9 +179,7 @@ final class RollingUpdate {
     }
 
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {
-        return replica -> replica.isRunning()
-                && deployment.isOutdated(replica)
-                && !replica.mustMove();
+        return replica -> replica.isRunning() && deployment.isOutdated(replica) && !replica.mustMove();
     }
 
     private static List<Replica> first(int count, DeploymentState deployment, Predicate<Replica> which) {

@@ -206,7 +206,8 @@ public final class NodeScaler {
         }
         Reporters reporters = autoscaler.load().reporters();
         boolean isBlind = reporters.fresh() < reporters.known()
-                || !unread(fleet.snapshot(id -> 0, id -> false), pool -> true, nowMicros).isEmpty();
+                || !unread(fleet.snapshot(id -> 0, id -> false), pool -> true, nowMicros)
+                        .isEmpty();
         return new NodeDemand(demand.present(), isBlind ? 1 : 0);
     }
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Deployments d0, d1… have one replica of five slots, which declares one processor. */
 class QuietDeploymentsTest {
 
-    private static final String POOL = "node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, keep-empty = 10s }\n";
+    private static final String POOL =
+            "node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, keep-empty = 10s }\n";
     private static final IntUnaryOperator IDLE = deployment -> 0;
     private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
 
@@ -63,7 +64,18 @@ class QuietDeploymentsTest {
                 columns.set(i, i, 1, new LoadSnapshot(counters));
             }
             MetricsReport report = new MetricsReport(
-                    CALLER, sequence + 1, sequence++, 0, 1, cluster.now, Term.NONE, 0, false, 0, names, PackedLoad.of(columns));
+                    CALLER,
+                    sequence + 1,
+                    sequence++,
+                    0,
+                    1,
+                    cluster.now,
+                    Term.NONE,
+                    0,
+                    false,
+                    0,
+                    names,
+                    PackedLoad.of(columns));
             cluster.autoscaler.load().record(report, cluster.now);
             cluster.run(1);
         }

@@ -87,7 +87,7 @@ public record OverlayConfig(
         boolean recommendOnly = autoscaling.read("recommend-only", ValueType.TRUTH);
         boolean stopAtBottleneck = autoscaling.read("stop-at-bottleneck", ValueType.TRUTH);
         boolean shareWhenQuiet = autoscaling.read("share-when-quiet", ValueType.TRUTH);
-        return schedule.flatMap(windows ->
-                fallback.map(replicas -> new OverlayConfig(windows, recommendOnly, replicas, stopAtBottleneck, shareWhenQuiet)));
+        return schedule.flatMap(windows -> fallback.map(
+                replicas -> new OverlayConfig(windows, recommendOnly, replicas, stopAtBottleneck, shareWhenQuiet)));
     }
 }
