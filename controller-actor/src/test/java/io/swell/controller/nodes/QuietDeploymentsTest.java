@@ -26,7 +26,6 @@ class QuietDeploymentsTest {
 
     private static final String POOL =
             "node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, keep-empty = 10s }\n";
-    private static final IntUnaryOperator IDLE = deployment -> 0;
     private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
 
     private PooledCluster cluster = new PooledCluster("");
@@ -104,7 +103,7 @@ class QuietDeploymentsTest {
     void fiftyIdleDeploymentsRunOnOneNode() {
         start(50, POOL);
 
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         assertAllRun();
         assertThat(cluster.platform().orders).isOne();
@@ -115,7 +114,7 @@ class QuietDeploymentsTest {
     void theSwitchAndOtherResourcesKeepReplicasApart(String setting) {
         start(6, POOL + "node-pools.general.resources { gpu = 2, memory = 2G }\ndeployment-defaults." + setting);
 
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         assertAllRun();
         assertThat(cluster.platform().orders).isEqualTo(3);
@@ -124,7 +123,7 @@ class QuietDeploymentsTest {
     @Test
     void busyDeploymentsMoveToNewNodesWithoutAGapAndShareAgainWhenTheyAreQuiet() {
         start(20, POOL);
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         for (int second = 0; second < 150; second++) {
             play(1, deployment -> deployment < 5 ? 4 : 0);
@@ -133,7 +132,7 @@ class QuietDeploymentsTest {
         assertThat(cluster.hosts()).hasSize(3);
         assertThat(leastFreeCpu()).isGreaterThan(-0.25);
 
-        play(400, IDLE);
+        play(400, deployment -> 0);
         assertAllRun();
         assertThat(cluster.hosts()).hasSize(1);
     }
@@ -141,7 +140,7 @@ class QuietDeploymentsTest {
     @Test
     void manySlightlyBusyDeploymentsGetNodesForTwiceTheirLoad() {
         start(20, POOL);
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         play(300, deployment -> 1);
 
@@ -154,7 +153,7 @@ class QuietDeploymentsTest {
     void aLightRandomLoadMovesNoReplica(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         start(20, POOL);
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         play(600, deployment -> random.nextInt(6) == 0 ? 1 : 0);
 
@@ -165,11 +164,11 @@ class QuietDeploymentsTest {
     @Test
     void measuredProcessorsCountThoughNoSlotIsBusy() {
         start(2, POOL);
-        play(60, IDLE);
+        play(60, deployment -> 0);
         HostUse.Share computing = new HostUse.Share(new DeploymentId("d0"), 1, 0.9, false, 0);
 
         cluster.fleet.hostUsed(cluster.hosts().get(0).process, new HostUse(2, 0.9, false, 0, 0, List.of(computing)));
-        play(90, IDLE);
+        play(90, deployment -> 0);
 
         assertThat(leastFreeCpu()).isBetween(0.99, 1.0);
     }
@@ -215,7 +214,7 @@ class QuietDeploymentsTest {
         assertThat(starts()).isEqualTo(2);
         assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isEqualTo(2);
 
-        play(120, IDLE);
+        play(120, deployment -> 0);
         assertThat(cluster.fleet.unplaced()).isEmpty();
         assertThat(starts()).isEqualTo(2);
     }
@@ -224,7 +223,7 @@ class QuietDeploymentsTest {
     void ordersNoNodeThatCouldNotHoldTheReplicaWhenItIsBusy() {
         start(1, POOL + "deployments.d0.resources.cpu = 3");
 
-        play(60, IDLE);
+        play(60, deployment -> 0);
 
         assertThat(cluster.platform().orders).isZero();
     }
