@@ -58,6 +58,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
     }
 
+    String breach() {
+        return sizing == null ? "" : sizing.breach();
+    }
+
     private static AdaptiveSizing sizing(AutoscalingConfig config, int slots, int target) {
         double wait = config.slo().longestWait().orElseThrow().toNanos() / 1e9;
         return new AdaptiveSizing(wait, config.slo().violations(), slots, config.maxReplicas(), target);

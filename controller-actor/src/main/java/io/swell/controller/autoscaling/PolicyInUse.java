@@ -102,6 +102,11 @@ public final class PolicyInUse {
         }
     }
 
+    /** How the promise of the policy {@code adaptive} is broken, in words; empty if it is kept, and for other policies. */
+    public String breach() {
+        return policy instanceof AdaptivePolicy adaptive ? adaptive.breach() : "";
+    }
+
     /** Whether it is a {@link WatchingPolicy} that needs no scaling factors and no delays. */
     public boolean hasMemory() {
         return policy instanceof WatchingPolicy && !(policy instanceof BacklogPolicy);

@@ -335,6 +335,11 @@ public final class DeploymentScaler {
         return policy;
     }
 
+    /** See {@link PolicyInUse#breach}. */
+    public String breach() {
+        return policy.breach();
+    }
+
     /** Why its policy cannot be used; empty if it can. */
     public String policyTrouble() {
         return policy.trouble();

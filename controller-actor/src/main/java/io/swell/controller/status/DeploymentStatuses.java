@@ -67,7 +67,7 @@ final class DeploymentStatuses {
                 view.pending(),
                 view.hosts().stream().map(ProcessId::address).toList(),
                 trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY,
-                FleetView.joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail()),
+                FleetView.joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail(), scaler.breach()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),

@@ -205,7 +205,7 @@ class DeploymentTextTest {
                 ? List.of("61s\nautoscaling.fallback.replicas = 1") // no effect without replicas
                 : Stream.concat(
                                 Stream.ofNullable(OTHERS.get(key)),
-                                Stream.of("3", "0.5", "7s", "true", "min", "[{ replicas = 9, period = 20s }]"))
+                                Stream.of("3", "0.5", "7s", "true", "false", "min", "[{ replicas = 9, period = 20s }]"))
                         .toList();
     }
 }

@@ -22,11 +22,27 @@ import java.util.Objects;
  * a cheaper one must prove itself for longer the cheaper it is.
  *
  * <p>Finer steps of h would favour candidates that were merely lucky.
+ *
+ * <p>The candidates are cautious: on a smooth load they use a few hundredths of the {@link Allowance}. While less than 80 % of it is
+ * spent, the slots are therefore at most {@code O + 3 u √O}, where O is the {@link OfferedLoad} and u the spent part of those 80 %.
+ * Late requests raise this reserve and their absence lowers it, so it settles at what the load and the start of a node require.
  */
 public final class AdaptiveSizing {
 
     /** Changes with the layout of {@link #save}. */
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
+
+    /** Of version 0.3: the same without the allowance at its end. */
+    private static final int FORMAT_WITHOUT_ALLOWANCE = 2;
+
+    /** From this share of the allowance on, only the candidates count. The rest is left for surprises. */
+    private static final double SPENDABLE = 0.8;
+
+    /** The reserve just before that, in standard deviations of independent requests. */
+    private static final double MOST_DEVIATIONS = 3;
+
+    /** Nothing is spent before the load was seen for so long, and then gradually. */
+    private static final double PROOF_SECONDS = 7_200;
 
     /** For everything learned. Two hours make no difference. */
     private static final double MEMORY_SECONDS = 3_600;
@@ -52,6 +68,9 @@ public final class AdaptiveSizing {
 
     private final double promisedShare;
     private final int settings;
+    private final int settingsWithoutAllowance;
+    private final Allowance allowance;
+    private final OfferedLoad offered = new OfferedLoad();
     private final Demand demand = new Demand();
     private final ColdStart coldStart = new ColdStart();
     private final Forecast forecast = new Forecast();
@@ -80,6 +99,9 @@ public final class AdaptiveSizing {
     public AdaptiveSizing(double promisedSeconds, double promisedShare, int slots, int maxReplicas, int replicas) {
         this.promisedShare = promisedShare;
         this.settings = Objects.hash(FORMAT, promisedSeconds, promisedShare, slots, maxReplicas);
+        this.settingsWithoutAllowance =
+                Objects.hash(FORMAT_WITHOUT_ALLOWANCE, promisedSeconds, promisedShare, slots, maxReplicas);
+        this.allowance = new Allowance(promisedShare);
         this.sizing = new Sizing(slots, maxReplicas, promisedSeconds, demand, coldStart);
         this.warmReplicas = Math.max(1, Math.min(maxReplicas, replicas));
         this.target = new SteadyTarget(warmReplicas);
@@ -109,6 +131,8 @@ public final class AdaptiveSizing {
         coldStart.observe(interval, now);
         demand.observe(interval, kept);
         forecast.observe(demand.inService(), interval.seconds(), now, kept, coldStart.seconds());
+        offered.observe(interval, demand.serviceSeconds());
+        allowance.observe(interval);
         soon.observe(forecast.expected(), interval.seconds());
         ofHour.observe(forecast.moment(), interval.seconds());
         if (ofHour.highest() == 0) {
@@ -122,8 +146,21 @@ public final class AdaptiveSizing {
             choiceAge = 0;
             followed = choose();
         }
-        int wanted = sizing.replicas(followed.level(), interval.waitingNow(), Math.max(1, interval.replicas()));
+        int wanted = sizing.replicas(level(), interval.waitingNow(), Math.max(1, interval.replicas()));
         return target.move(Math.max(fewest, wanted), now);
+    }
+
+    /** Requests to have slots for. */
+    private double level() {
+        double spent = Math.max(allowance.spent() / SPENDABLE, PROOF_SECONDS / now);
+        return spent < 1
+                ? Math.min(followed.level(), offered.level() + MOST_DEVIATIONS * spent * Math.sqrt(offered.level()))
+                : followed.level();
+    }
+
+    /** How the promise is broken, in words; empty while it is kept, and in the first hour, which a single cold start can dominate. */
+    public String breach() {
+        return now < MEMORY_SECONDS ? "" : allowance.breach();
     }
 
     private void play(Interval interval, int fewest, double kept) {
@@ -167,13 +204,17 @@ public final class AdaptiveSizing {
      * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
      */
     public String sentence() {
-        long reserve = Math.round(followed.level()) - Math.round(followed.peak().highest());
+        double level = level();
+        boolean isSpending = level < followed.level();
+        long reserve = Math.round(level)
+                - Math.round(isSpending ? offered.level() : followed.peak().highest());
+        String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
         return String.format(
                 Locale.ROOT,
                 "sized for %.0f %s at once, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
-                followed.level(),
-                Math.round(followed.level()) == 1 ? "request" : "requests",
-                followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour",
+                level,
+                Math.round(level) == 1 ? "request" : "requests",
+                isSpending ? "load of the last 2 min" : peak,
                 reserve > 0 ? " plus a reserve of " + reserve : "",
                 coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
@@ -182,12 +223,12 @@ public final class AdaptiveSizing {
                 100 * promisedShare);
     }
 
-    /** State from which another instance continues, some 160 bytes: a checksum, then {@link #write}. */
+    /** State from which another instance continues, some 180 bytes: a checksum, then {@link #write}. */
     public byte[] save() {
         ByteBuffer out = ByteBuffer.allocate(MOST_SAVED_BYTES).position(Integer.BYTES);
         write(out);
         byte[] saved = Arrays.copyOf(out.array(), out.position());
-        ByteBuffer.wrap(saved).putInt(checksum(saved));
+        ByteBuffer.wrap(saved).putInt(checksum(settings, saved));
         return saved;
     }
 
@@ -202,10 +243,11 @@ public final class AdaptiveSizing {
         for (Candidate each : candidates) {
             each.save(out);
         }
+        allowance.save(out);
     }
 
     /** Covers the settings too: what was learned for another promise or other replicas does not fit. */
-    private int checksum(byte[] saved) {
+    private static int checksum(int settings, byte[] saved) {
         return 31 * settings + Arrays.hashCode(Arrays.copyOfRange(saved, Integer.BYTES, saved.length));
     }
 
@@ -215,7 +257,11 @@ public final class AdaptiveSizing {
      * @return false if it is damaged or was saved for other settings; then nothing has changed
      */
     public boolean restore(byte[] saved) {
-        if (saved.length != save().length || ByteBuffer.wrap(saved).getInt() != checksum(saved)) {
+        int length = save().length;
+        boolean hasAllowance = saved.length == length;
+        if ((!hasAllowance && saved.length != length - Allowance.SAVED_BYTES)
+                || ByteBuffer.wrap(saved).getInt()
+                        != checksum(hasAllowance ? settings : settingsWithoutAllowance, saved)) {
             return false;
         }
         ByteBuffer in = ByteBuffer.wrap(saved).position(Integer.BYTES);
@@ -231,6 +277,9 @@ public final class AdaptiveSizing {
         ofHour.restore(in);
         for (Candidate each : candidates) {
             each.restore(in);
+        }
+        if (hasAllowance) {
+            allowance.restore(in);
         }
         return true;
     }

@@ -1,0 +1,67 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import java.nio.ByteBuffer;
+import java.util.Locale;
+
+/**
+ * Counts the requests that really were late against those that may be. The promise is judged over about a day. The last three hours are
+ * counted too, so that a calm day does not hide that the load has changed.
+ */
+final class Allowance {
+
+    static final int SAVED_BYTES = 4 * Float.BYTES;
+
+    private static final double DAY_SECONDS = 86_400;
+    private static final double RECENT_SECONDS = 10_800;
+
+    /** So few late requests may be chance. A deployment with few requests can therefore neither prove nor break much. */
+    private static final double BY_CHANCE = 10;
+
+    private final double promisedShare;
+    private double arrivals;
+    private double late;
+    private double recentArrivals;
+    private double recentLate;
+
+    Allowance(double promisedShare) {
+        this.promisedShare = promisedShare;
+    }
+
+    void observe(Interval interval) {
+        double kept = Math.exp(-interval.seconds() / DAY_SECONDS);
+        arrivals = arrivals * kept + interval.arrivals();
+        late = late * kept + interval.late();
+        kept = Math.exp(-interval.seconds() / RECENT_SECONDS);
+        recentArrivals = recentArrivals * kept + interval.arrivals();
+        recentLate = recentLate * kept + interval.late();
+    }
+
+    /** The share that is used up, of the day or of the last hours, whichever is more. Infinite without requests. */
+    double spent() {
+        double recent = recentArrivals > 0 ? recentLate / recentArrivals : 0;
+        return Math.max((late + BY_CHANCE) / arrivals, recent) / promisedShare;
+    }
+
+    /** How the promise is broken, in words; empty while it is kept. */
+    String breach() {
+        return late <= promisedShare * arrivals + BY_CHANCE
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "over the SLO: %.2f %% waited longer than slo.wait in about the last day, %.2f %% may",
+                        100 * late / Math.max(late, arrivals),
+                        100 * promisedShare);
+    }
+
+    void save(ByteBuffer out) {
+        out.putFloat((float) arrivals).putFloat((float) late);
+        out.putFloat((float) recentArrivals).putFloat((float) recentLate);
+    }
+
+    void restore(ByteBuffer in) {
+        arrivals = in.getFloat();
+        late = in.getFloat();
+        recentArrivals = in.getFloat();
+        recentLate = in.getFloat();
+    }
+}
