@@ -48,10 +48,7 @@ groups:
           description: Run "./swell status {{ $labels.deployment }}". Add nodes, and declare in resources.cpu what a replica really uses.
 
       - alert: SwellPromiseBroken
-        # The promise holds over a day, and single hours may exceed it. The first part reports an incident before the day is lost.
-        expr: >-
-          sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[10m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[10m])) > 5 * max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio)
-          or sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[1d])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[1d])) > max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio)
+        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[10m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[10m])) > 5 * max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio) or sum by (cluster, namespace, job, deployment) (rate(swell_requests_late_total[1d])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[1d])) > max by (cluster, namespace, job, deployment) (swell_requests_late_allowed_ratio)
         for: 10m
         labels: { severity: warning }
         annotations:
