@@ -46,13 +46,13 @@ class ScalaBuildsTest {
 
     @Test
     void theBomForScala3HasTheArtifactsAndTheJacksonOfTheOther() throws IOException {
-        List<String> notForServices = List.of("node", "shared", "actor", "simulator", "bom");
+        List<String> notNamedByUsers = List.of("node", "shared", "actor", "services", "workers", "simulator", "bom");
         Pattern fact = Pattern.compile("<artifactId>swell[^<]*|<jackson.version>[^<]*");
 
         assertThat(fact.matcher(Files.readString(Path.of("../bom/pom.xml")))
                         .results()
                         .map(found -> found.group() + "<")
-                        .filter(it -> notForServices.stream().noneMatch(end -> it.endsWith("-" + end + "<"))))
+                        .filter(it -> notNamedByUsers.stream().noneMatch(end -> it.endsWith("-" + end + "<"))))
                 .isNotEmpty()
                 .allMatch(Files.readString(Path.of("../bom/scala3/pom.xml"))::contains, "is in bom/scala3/pom.xml");
     }

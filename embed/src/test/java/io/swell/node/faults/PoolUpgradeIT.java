@@ -75,11 +75,14 @@ class PoolUpgradeIT {
             NodeProcess first = cluster.start("first", "controller");
             NodeProcess caller = cluster.start("caller", "handle, replica");
             cluster.awaitReporting(caller);
+            caller.scale(4);
+            cluster.awaitReplicas(4, caller);
             caller.load(16);
 
-            NodeProcess newer = grow(cluster, first, caller, "new", present);
+            // The first request may be for the first replica, from before the caller's node had joined.
+            NodeProcess newer = grow(cluster, first, 0, caller, "new", present);
             shrink(cluster, first, caller, newer);
-            NodeProcess older = grow(cluster, first, caller, "old", released);
+            NodeProcess older = grow(cluster, first, first.now(), caller, "old", released);
 
             cluster.runFrom(present);
             NodeProcess second = cluster.start("second", "controller, handle");
@@ -101,9 +104,8 @@ class PoolUpgradeIT {
 
     /** Asks for more replicas than the caller's node holds, and delivers the machine. */
     private NodeProcess grow(
-            FaultCluster cluster, NodeProcess controller, NodeProcess caller, String id, String classPath)
+            FaultCluster cluster, NodeProcess controller, int from, NodeProcess caller, String id, String classPath)
             throws IOException {
-        int from = controller.now();
         caller.scale(12);
         controller.jvm().output().awaitFrom(from, "a request for a node", LONG, line -> line.contains(CALL + "grow"));
         Files.createFile(machines.resolve(id));
