@@ -3,6 +3,7 @@ package io.swell.cli.command;
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.OperatorRequest;
 import io.swell.shared.input.OrderLimits;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,6 +59,27 @@ abstract class OperatorCommand extends Subcommand {
             }
             flags.require(!nodes, "--nodes", "must not stand beside the name of a deployment", name);
             return OperatorRequest.explain(flags.deployment(name));
+        }
+    }
+
+    @Command(
+            name = "lost",
+            description = {
+                "Declare controller nodes lost for good.",
+                "The others then form a cluster and scale its pools without them. Make sure that they no longer run."
+            })
+    static final class Lost extends OperatorCommand {
+        @Parameters(paramLabel = "NODE", arity = "1..*", description = "Host and port, such as node2:25520.")
+        private List<String> nodes = List.of();
+
+        @Mixin
+        private Why why = new Why();
+
+        @Override
+        OperatorRequest request(Flags flags) {
+            nodes.forEach(node -> flags.require(
+                    node.matches("[^/@]+:\\d+"), "NODE", "must be host and port, such as node2:25520", node));
+            return OperatorRequest.lost(nodes, why.read(flags));
         }
     }
 

@@ -32,6 +32,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             OperatorCommand.Scale.class,
             OperatorCommand.Pause.class,
             OperatorCommand.Resume.class,
+            OperatorCommand.Lost.class,
             CheckCommand.class,
             DoctorCommand.class,
             DecideCommand.class,

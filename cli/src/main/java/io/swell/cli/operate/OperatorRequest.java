@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.OrderView;
+import io.swell.node.membership.LostNodes;
 import io.swell.shared.id.DeploymentId;
 import java.time.ZoneId;
 import java.util.List;
@@ -71,6 +72,21 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
                 "resume",
                 with(object(), Optional.empty(), reason),
                 target -> "is " + target + ", and its policy decides again");
+    }
+
+    /** Declares nodes lost for good, each named as {@code host:port}. */
+    public static OperatorRequest lost(List<String> nodes, Optional<String> reason) {
+        ObjectNode body = with(object(), Optional.empty(), reason);
+        nodes.forEach(body.putArray("nodes")::add);
+        return new OperatorRequest("/lost-nodes", Optional.of(body.toString()), (json, zone) -> {
+            LostNodes answer = NodeAnswers.read(json, LostNodes.class);
+            return List.of(
+                    "lost for good: " + String.join(", ", answer.lost()),
+                    "controller nodes that count: " + String.join(", ", answer.voters()),
+                    answer.hasMajority()
+                            ? "most of them are in this cluster"
+                            : "node pools wait until most of them are in one cluster");
+        });
     }
 
     private static <T> OperatorRequest query(String path, Class<T> view, BiFunction<T, ZoneId, List<String>> text) {

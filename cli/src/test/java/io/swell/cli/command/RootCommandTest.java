@@ -317,6 +317,7 @@ class RootCommandTest {
                 "scale echo 8 --for 30m --reason sale ! POST /deployments/echo/scale {\"replicas\":8,\"for\":\"30m\",\"reason\":\"sale\"}",
                 "pause echo ! POST /deployments/echo/pause {}",
                 "resume echo ! POST /deployments/echo/resume {}",
+                "lost a:1 b:2 ! POST /lost-nodes {\"nodes\":[\"a:1\",\"b:2\"]}",
             })
     void operatorCommandsSendTheirArguments(String line, String expected) throws IOException {
         List<String> requests = new CopyOnWriteArrayList<>();
@@ -343,6 +344,7 @@ class RootCommandTest {
             value = {
                 "status Echo ! NAME must be 1 to 63 lower-case letters, digits or hyphens, starting with a letter or"
                         + " digit, was: Echo",
+                "lost node2 ! NODE must be host and port, such as node2:25520, was: node2",
                 "scale echo many ! REPLICAS must be a whole number from 0 to 100000, was: many",
                 "scale echo 2 --for 30 ! --for must be a duration from 1s to 366d, such as 30m, was: 30",
                 "pause echo --for 400d ! --for must be a duration from 1s to 366d, such as 30m, was: 400d",

@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * POST /deployments/NAME/resume   {"reason": "sale is over"}
  * POST /deployments/NAME/call     {@link CallRoutes}
  * PUT, DELETE /deployments/NAME   {@link ChangeRoutes}
+ * POST /lost-nodes                {@link LostNodesRoute}
  * </pre>
  *
  * Other paths belong to {@link ManagementPart}s and the {@link LoginPage}. Fields of a body may also be parameters of the
@@ -141,6 +142,9 @@ final class ManagementRoutes {
         }
         if (path.size() == 2 && path.get(1).equals(REPORT_INTERVAL)) {
             return reportEvery(request, visitor);
+        }
+        if (path.size() == 2 && path.get(1).equals(LostNodesRoute.PATH)) {
+            return declareLost(request, visitor);
         }
         if (path.size() < 2 || path.size() > 4 || !path.get(1).equals(ROOT)) {
             throw notFound(request);
@@ -269,6 +273,14 @@ final class ManagementRoutes {
                 deployment,
                 ChangeRoutes.inWords(request),
                 change -> changes.answer(request, deployment, change));
+    }
+
+    private CompletionStage<HttpResponse> declareLost(HttpRequest request, Visitor visitor) {
+        require(request, HttpMethods.POST);
+        requireOperator(request, visitor, "all", "lost");
+        return LostNodesRoute.read(request, system).thenCompose(lost -> lost.answer(system)
+                .whenComplete((response, failure) ->
+                        AuditLog.ordered(request, visitor, "all", lost.inWords(), lost.reason(), status(failure))));
     }
 
     private CompletionStage<HttpResponse> reportEvery(HttpRequest request, Visitor visitor) {

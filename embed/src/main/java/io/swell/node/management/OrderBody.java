@@ -79,7 +79,7 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
         return entries;
     }
 
-    private static ObjectNode object(String text) {
+    static ObjectNode object(String text) {
         RequestBody.requireJson(text, DEEPEST, "must be one JSON object");
         try {
             if (READER.readTree(text) instanceof ObjectNode fields) {

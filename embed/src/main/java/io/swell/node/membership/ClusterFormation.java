@@ -1,25 +1,53 @@
 package io.swell.node.membership;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
+import io.swell.controller.pools.PoolGate;
+import io.swell.node.remoting.MovedHosts;
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.shared.protocol.SeedCommand;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the actor of {@link SeedNodes}, once in a system. {@code swell-node.conf} lets Akka load this extension together with
- * its cluster: on a busy machine, the program may start Swell more than 5 seconds later, when Akka has already formed a cluster.
+ * Starts the actor of {@link SeedNodes} and the watch for {@link MovedHosts}, once in a system. {@code swell-node.conf} lets Akka load this extension together with
+ * its cluster, since a program may start Swell much later, and {@link FirstSeedMailbox} leaves it to this actor to form a cluster.
  */
 public final class ClusterFormation extends ExtensionId<ClusterFormation.Started> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFormation.class);
     private static final ClusterFormation INSTANCE = new ClusterFormation();
 
-    /** Says that the actor was started. */
+    /** The access to the actor. */
     public static final class Started implements Extension {
-        private Started() {}
+
+        /** Null in a system that Swell refuses. */
+        private final @Nullable ActorRef<SeedCommand> actor;
+
+        private Started(@Nullable ActorRef<SeedCommand> actor) {
+            this.actor = actor;
+        }
+
+        /**
+         * Declares controller nodes lost for good, so that a majority is counted without them. This node need not be in a cluster; if
+         * it is, it tells the other controller nodes.
+         *
+         * @param nodes as {@code host:port}
+         * @return fails with {@link io.swell.shared.input.BadInput} if one of them is not missing
+         */
+        public CompletionStage<LostNodes> declareLost(List<String> nodes) {
+            CompletableFuture<LostNodes> answer = new CompletableFuture<>();
+            Objects.requireNonNull(actor).tell(new SeedNodes.DeclareLost(List.copyOf(nodes), answer));
+            return answer;
+        }
     }
 
     private ClusterFormation() {}
@@ -32,15 +60,19 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
     @Override
     public Started createExtension(ActorSystem<?> system) {
         if (!system.classicSystem().settings().HasCluster()) {
-            return new Started(); // Swell refuses such a system in one line
+            return new Started(null); // Swell refuses such a system in one line
         }
         try {
             SeedNodes.Settings settings =
                     SeedNodes.Settings.of(system.settings().config());
-            system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty());
+            if (settings.isSwells()) {
+                MovedHosts.watch(system);
+            }
+            PoolGate.get(system).guardWith(() -> VoterWatch.UNCONFIRMED); // until the actor has started
+            return new Started(system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty()));
         } catch (InvalidConfiguration e) {
             LOG.debug("Swell refuses this configuration when it starts.", e);
+            return new Started(null);
         }
-        return new Started();
     }
 }

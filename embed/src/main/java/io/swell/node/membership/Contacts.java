@@ -41,7 +41,7 @@ final class Contacts {
                     CONNECT_MILLIS);
             return Contact.SILENT;
         } catch (ConnectException refused) {
-            return Contact.ENDED;
+            return Contact.REFUSED;
         } catch (IOException e) {
             return Contact.UNREACHABLE;
         }

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  *   <li>A seed node other than the first needs a majority of them, so that two parts of a network cannot both form one.
  * </ul>
  *
+ * <p>A host that refuses connections runs no node, or is behind a firewall that rejects. The first seed node must assume the former to
+ * start alone after a stop of all nodes, unless its last cluster went on without it. If it is wrong, its cluster has no {@link Quorum}.
+ *
  * @param <N> an address
  */
 final class Founding<N> {
@@ -30,8 +33,8 @@ final class Founding<N> {
         OUTSIDE,
         /** It accepts connections, but does not answer. */
         SILENT,
-        /** Its host refuses connections, so it does not run. */
-        ENDED,
+        /** Connections are refused: it does not run, or a firewall rejects them. */
+        REFUSED,
         /** Its host does not answer: it does not run, or the network is cut. */
         UNREACHABLE
     }
@@ -53,15 +56,21 @@ final class Founding<N> {
 
     private final List<N> seeds;
     private final N self;
-    private final Set<N> formerVoters;
+    private final List<N> formerVoters;
+    private final Set<Contact> mayRun;
     private final Patience patience;
     private long sinceMillis = Long.MAX_VALUE;
 
-    /** @param formerVoters of the last cluster in which this node was, itself included; empty if not known */
-    Founding(List<N> seeds, N self, Set<N> formerVoters, Patience patience) {
-        this.seeds = List.copyOf(seeds);
+    /** Nodes that were declared lost count neither as seed nodes nor as voters. */
+    Founding(List<N> seeds, N self, LastCluster<N> last, Patience patience) {
+        this.seeds = seeds.stream().filter(seed -> !last.lost().contains(seed)).toList();
         this.self = self;
-        this.formerVoters = Set.copyOf(formerVoters);
+        this.formerVoters = last.voters().stream()
+                .filter(voter -> !last.lost().contains(voter))
+                .toList();
+        this.mayRun = last.wasRemoved()
+                ? Set.of(Contact.SILENT, Contact.UNREACHABLE, Contact.REFUSED)
+                : Set.of(Contact.SILENT, Contact.UNREACHABLE);
         this.patience = patience;
     }
 
@@ -89,8 +98,7 @@ final class Founding<N> {
 
     /** The former voters that may still run, if they are enough to have kept the cluster alive. */
     List<N> possibleCluster(Map<N, Contact> others) {
-        List<N> left =
-                those(formerVoters, others, contact -> contact == Contact.SILENT || contact == Contact.UNREACHABLE);
+        List<N> left = those(formerVoters, others, mayRun::contains);
         return 2 * left.size() > formerVoters.size() ? left : List.of();
     }
 

@@ -2,12 +2,13 @@ package io.swell.node.membership;
 
 import io.swell.shared.id.ProcessId;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what a member does about nodes that have the same seed nodes and are in another cluster: it gives up if its own
- * cluster is the {@linkplain ClusterAge younger one}, and otherwise logs that there are two.
+ * Decides what a member does about nodes that have the same seed nodes and are in another cluster: it gives up if its own cluster
+ * {@linkplain Side#givesUpFor must}, and otherwise logs that there are two.
  */
 final class OtherClusters {
 
@@ -18,21 +19,31 @@ final class OtherClusters {
      * A cluster, as one of its nodes describes it.
      *
      * @param founded see {@link ClusterAge}
+     * @param hasMajority see {@link Quorum}; empty from a node of version 0.3, which decides by age alone
      */
-    record Side(int members, long founded) {}
+    record Side(int members, long founded, Optional<Boolean> hasMajority) {
+
+        /** The cluster with the majority stays, since the pools' machines work for it. If neither has it, the older one stays. */
+        boolean givesUpFor(Side other) {
+            if (hasMajority.isPresent() && other.hasMajority.isPresent() && !hasMajority.equals(other.hasMajority)) {
+                return other.hasMajority.get();
+            }
+            return ClusterAge.givesUp(founded, other.founded);
+        }
+    }
 
     private final Sightings<ProcessId> sightings;
-    private final boolean youngerGivesUp;
+    private final boolean oneGivesUp;
     private long nextReportMillis = Long.MIN_VALUE;
     private boolean hasGivenUp;
 
     /**
      * @param certain how long a node must have been {@linkplain Sightings seen} in another cluster
-     * @param youngerGivesUp false in a cluster that is not Swell's own
+     * @param oneGivesUp false in a cluster that is not Swell's own
      */
-    OtherClusters(Duration certain, boolean youngerGivesUp) {
+    OtherClusters(Duration certain, boolean oneGivesUp) {
         this.sightings = new Sightings<>(certain);
-        this.youngerGivesUp = youngerGivesUp;
+        this.oneGivesUp = oneGivesUp;
     }
 
     /** Notes that a node is in another cluster. Returns whether this node must end now, which is true at most once. */
@@ -40,10 +51,10 @@ final class OtherClusters {
         if (!sightings.isCertain(other, nowMillis) || hasGivenUp) {
             return false;
         }
-        if (youngerGivesUp && ClusterAge.givesUp(here.founded(), there.founded())) {
+        if (oneGivesUp && here.givesUpFor(there)) {
             hasGivenUp = true;
             LOG.warn(
-                    "Two clusters where one should be: this node's is the younger one, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
+                    "Two clusters where one should be: this node's has fewer of the controller nodes or is younger, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
                     other.address(),
                     there.members(),
                     here.members());
@@ -69,9 +80,9 @@ final class OtherClusters {
     }
 
     private void report(ProcessId other, Side there, Side here) {
-        if (youngerGivesUp && ClusterAge.givesUp(there.founded(), here.founded())) {
+        if (oneGivesUp && there.givesUpFor(here)) {
             LOG.info(
-                    "Two clusters where one should be: the nodes of the other, younger one end and join this one. otherNode={} itsMembers={} membersHere={}",
+                    "Two clusters where one should be: the nodes of the other one end and join this one. otherNode={} itsMembers={} membersHere={}",
                     other.address(),
                     there.members(),
                     here.members());

@@ -3,6 +3,8 @@ package io.swell.node.membership;
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -22,14 +24,17 @@ import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
 import com.typesafe.config.Config;
+import io.swell.controller.ControllerHosts;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.SavedState;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.node.membership.OtherClusters.Side;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.SeedCommand;
 import io.swell.shared.protocol.SeedCommand.AskCluster;
+import io.swell.shared.protocol.SeedCommand.Standing;
 import io.swell.shared.protocol.SeedCommand.TellCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,16 +45,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps nodes with the same seed nodes in one cluster. While this node is in none, it forms one when {@link Founding} permits
- * it. Once it is in one, it asks the seed nodes outside it for their cluster, and ends if {@link OtherClusters} says so.
+ * it. Once it is in one, it asks the seed nodes outside it for their cluster, and ends if {@link OtherClusters} says so. It also asks the
+ * members whose answers {@link VoterWatch} needs.
  *
  * <p>In an Akka cluster without {@link SwellDowningProvider}, which is not Swell's own, the first seed node follows Akka's rule,
  * and two clusters only cause a warning.
@@ -59,6 +66,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(SeedNodes.class);
     static final String NAME = "swell-seed-nodes";
     private static final Duration WHILE_JOINING = Duration.ofSeconds(1);
+    private static final Duration WHILE_PROVING = Duration.ofSeconds(1);
 
     /** A node that has not answered for so long is silent. */
     private static final long ANSWER_HOLDS_MILLIS = 5_000;
@@ -81,11 +89,11 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private final Address selfAddress;
     private final ProcessId self;
     private final Set<Address> formerVoters;
-    private final Founding<Address> founding;
+    private final VoterWatch voters;
     private final Map<String, Answer> answers = new HashMap<>();
     private final OtherClusters otherClusters;
 
-    private Set<Address> savedVoters;
+    private Founding<Address> founding;
     private long founded = ClusterAge.NOT_KNOWN;
     private int questionsAboutAge;
     private long waitsSinceMillis = nowMillis();
@@ -97,6 +105,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
      * @param certain how long a node must have been {@linkplain Sightings seen} in another cluster
      * @param isSwells whether only Swell decides which nodes form the cluster
      * @param voters where the members of the cluster are remembered; empty if nowhere
+     * @param hasPools whether a controller on this node needs proof of a majority
      */
     record Settings(
             List<Address> seeds,
@@ -104,8 +113,10 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
             Duration certain,
             Founding.Patience patience,
             boolean isSwells,
-            Optional<VotersFile> voters) {
+            Optional<VotersFile> voters,
+            boolean hasPools) {
 
+        private static final String POOLS = "swell.node-pools";
         private static final Duration AS_MEMBER = Duration.ofSeconds(15);
 
         /** Longer than the failure detection and the last steps of a node that was removed. */
@@ -120,11 +131,13 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
                     config.getDuration("akka.cluster.split-brain-resolver.stable-after")
                             .plus(AFTER_STABILITY),
                     Founding.Patience.of(config.getDuration("akka.cluster.seed-node-timeout")),
-                    config.getString("akka.cluster.downing-provider-class")
-                            .equals(SwellDowningProvider.class.getName()),
+                    SwellDowningProvider.isConfigured(config),
                     ClusterSettings.fromConfig(config)
                             .votersFile(config.getInt("akka.remote.artery.canonical.port"))
-                            .map(VotersFile::new));
+                            .map(VotersFile::new),
+                    config.getStringList("akka.cluster.roles").contains(ControllerSingleton.ROLE)
+                            && config.hasPath(POOLS)
+                            && !config.getValue(POOLS).unwrapped().equals(Map.of()));
         }
     }
 
@@ -139,9 +152,18 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         NOW
     }
 
-    private enum MembersChanged implements SeedCommand.Local {
+    private enum Prove implements SeedCommand.Local {
         NOW
     }
+
+    private record MembersChanged(MemberEvent event) implements SeedCommand.Local {}
+
+    /** @param answer null if none came in time */
+    private record Confirmed(Address voter, long askedMillis, @Nullable TellCluster answer)
+            implements SeedCommand.Local {}
+
+    /** See {@link ClusterFormation.Started#declareLost}. */
+    record DeclareLost(List<String> nodes, CompletableFuture<LostNodes> answer) implements SeedCommand.Local {}
 
     private record Connected(Map<Address, Contact> contacts) implements SeedCommand.Local {}
 
@@ -160,14 +182,19 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         this.self =
                 ProcessId.of(selfAddress.toString(), selfMember.uniqueAddress().longUid());
         this.otherClusters = new OtherClusters(settings.certain(), settings.isSwells());
-        this.savedVoters = settings.voters().map(VotersFile::read).orElse(Set.of());
-        this.formerVoters = new HashSet<>(savedVoters);
-        this.founding = new Founding<>(settings.seeds(), selfAddress, formerVoters, settings.patience());
+        this.voters = new VoterWatch(system, settings.seeds(), settings.voters(), SeedNodes::nowMillis);
+        this.formerVoters = new HashSet<>(voters.memory().voters());
+        this.founding = newFounding();
         if (!settings.seeds().isEmpty()) {
             timers.startSingleTimer(Check.NOW, WHILE_JOINING);
+        }
+        if (settings.hasPools()) {
+            timers.startTimerWithFixedDelay(Prove.NOW, WHILE_PROVING);
+        }
+        if (!settings.seeds().isEmpty() || settings.hasPools()) {
             cluster.subscriptions()
                     .tell(Subscribe.create(
-                            context.messageAdapter(MemberEvent.class, event -> MembersChanged.NOW), MemberEvent.class));
+                            context.messageAdapter(MemberEvent.class, MembersChanged::new), MemberEvent.class));
         }
         if (isFirstSeed() && settings.isSwells() && settings.seeds().size() > 1) {
             // Its answer shows that Akka has begun to join the seed nodes; before that, it would forget our order.
@@ -187,10 +214,15 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         return newReceiveBuilder()
                 .onMessage(Check.class, now -> onCheck())
                 .onMessage(JoiningBegun.class, now -> onJoiningBegun())
-                .onMessage(MembersChanged.class, now -> onMembersChanged())
+                .onMessage(MembersChanged.class, this::onMembersChanged)
+                .onMessage(Prove.class, now -> onProve())
+                .onMessage(Confirmed.class, this::onConfirmed)
+                .onMessage(DeclareLost.class, this::onDeclareLost)
                 .onMessage(Connected.class, this::onConnected)
                 .onMessage(AskCluster.class, this::onAsked)
-                .onMessage(TellCluster.class, told -> heard(told.answerer(), told.members(), told.founded()))
+                .onMessage(
+                        TellCluster.class,
+                        told -> heard(told.answerer(), told.members(), told.founded(), told.standing()))
                 .build();
     }
 
@@ -203,8 +235,11 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     }
 
     private Behavior<SeedCommand> onCheck() {
-        onMembersChanged();
+        observeMembers();
         boolean isMember = members() > 0;
+        if (isMember && !voters.standing().hasMajority()) {
+            otherControllers().limit(1).forEach(this::ask);
+        }
         if (isMember && founded == ClusterAge.NOT_KNOWN) {
             learnAge();
         }
@@ -239,7 +274,57 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private void ask(Address node) {
         Adapter.toClassic(getContext().getSystem())
                 .actorSelection(node + "/system/" + NAME)
-                .tell(new AskCluster(self, members(), getContext().getSelf(), founded), akka.actor.ActorRef.noSender());
+                .tell(question(getContext().getSelf()), akka.actor.ActorRef.noSender());
+    }
+
+    private AskCluster question(ActorRef<SeedCommand> replyTo) {
+        return new AskCluster(self, members(), replyTo, founded, Optional.of(voters.standing()));
+    }
+
+    /** Each answer is tied to the time of its question, since it may wait in a buffer while this process is frozen. */
+    private Behavior<SeedCommand> onProve() {
+        long askedMillis = nowMillis();
+        for (Address voter : voters.toAsk()) {
+            getContext()
+                    .ask(
+                            TellCluster.class,
+                            ActorRefResolver.get(getContext().getSystem())
+                                    .<SeedCommand>resolveActorRef(voter + "/system/" + NAME),
+                            Duration.ofMillis(Confirmations.HOLDS_MILLIS),
+                            replyTo -> question(replyTo.unsafeUpcast()),
+                            (answer, failure) -> new Confirmed(voter, askedMillis, answer));
+        }
+        return this;
+    }
+
+    private Behavior<SeedCommand> onConfirmed(Confirmed message) {
+        TellCluster answer = message.answer();
+        if (answer != null && answer.members() > 0 && member(answer.answerer()).isPresent()) {
+            voters.confirmed(message.voter(), message.askedMillis());
+        }
+        return this;
+    }
+
+    private Behavior<SeedCommand> onDeclareLost(DeclareLost declaration) {
+        try {
+            declaration.answer().complete(voters.declareLost(declaration.nodes()));
+            founding = newFounding();
+            otherControllers().forEach(this::ask);
+        } catch (BadInput refused) {
+            declaration.answer().completeExceptionally(refused);
+        }
+        return this;
+    }
+
+    private Founding<Address> newFounding() {
+        return new Founding<>(settings.seeds(), selfAddress, voters.memory(), settings.patience());
+    }
+
+    /** Oldest first. */
+    private Stream<Address> otherControllers() {
+        return ControllerHosts.inOrder(getContext().getSystem()).stream()
+                .map(Member::address)
+                .filter(address -> !address.equals(selfAddress));
     }
 
     private void joinOrForm(Map<Address, Contact> connected) {
@@ -262,7 +347,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         } else if (nowMillis() - waitsSinceMillis > REPORT_WAITING_MILLIS) {
             waitsSinceMillis = Long.MAX_VALUE; // reported once
             LOG.warn(
-                    "Forms no cluster, since nodes of the last one do not answer and may still run it. If they never return, take them out of akka.cluster.seed-nodes and delete the .voters file in swell.cluster.state-folder. nodes={}",
+                    "Forms no cluster, since nodes of the last one do not answer and may still run it. If they never return, declare them lost with `swell lost`, or take them out of akka.cluster.seed-nodes and delete the .voters file in swell.cluster.state-folder. nodes={}",
                     possible);
         }
     }
@@ -282,31 +367,35 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     }
 
     private Behavior<SeedCommand> onAsked(AskCluster question) {
-        question.replyTo().tell(new TellCluster(self, members(), founded));
-        return heard(question.asker(), question.members(), question.founded());
+        heard(question.asker(), question.members(), question.founded(), question.standing());
+        question.replyTo().tell(new TellCluster(self, members(), founded, Optional.of(voters.standing())));
+        return this;
     }
 
-    private Behavior<SeedCommand> heard(ProcessId other, int itsMembers, long itsFounded) {
+    private Behavior<SeedCommand> heard(
+            ProcessId other, int itsMembers, long itsFounded, Optional<Standing> itsStanding) {
         if (isOutside()) {
             answers.put(other.address(), new Answer(itsMembers, nowMillis()));
         }
-        if (itsMembers == 0 || members() == 0 || isMember(other)) {
+        Optional<Member> member = member(other);
+        if (itsMembers == 0 || members() == 0 || member.isPresent()) {
             otherClusters.remove(other);
-            if (itsMembers > 0 && isMember(other) && founded == ClusterAge.NOT_KNOWN) {
-                founded = itsFounded;
+            if (itsMembers > 0 && member.isPresent()) {
+                founded = founded == ClusterAge.NOT_KNOWN ? itsFounded : founded;
+                itsStanding.ifPresent(standing -> voters.heard(member.get(), standing));
             }
             return this;
         }
-        if (otherClusters.givesUpFor(
-                other, new Side(itsMembers, itsFounded), new Side(members(), founded), nowMillis())) {
+        Side there = new Side(itsMembers, itsFounded, itsStanding.map(Standing::hasMajority));
+        Side here = new Side(members(), founded, Optional.of(voters.standing().hasMajority()));
+        if (otherClusters.givesUpFor(other, there, here, nowMillis())) {
             giveUp();
         }
         return this;
     }
 
     private void giveUp() {
-        // The next start must not take this cluster for the only one.
-        settings.voters().ifPresent(file -> file.write(settings.seeds()));
+        voters.removed();
         SavedState.discard(getContext().getSystem());
         CoordinatedShutdown.get(getContext().getSystem()).runAll(new OlderClusterRuns());
     }
@@ -325,26 +414,20 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         }
     }
 
-    private Behavior<SeedCommand> onMembersChanged() {
-        if (members() == 0 || otherClusters.hasGivenUp()) {
-            return this;
-        }
-        List<Member> voters = memberStream()
-                .filter(member -> member.hasRole(ControllerSingleton.ROLE) && !ENDING.contains(member.status()))
-                .toList();
-        if (voters.isEmpty()) {
+    private Behavior<SeedCommand> onMembersChanged(MembersChanged change) {
+        voters.take(change.event());
+        observeMembers();
+        return settings.hasPools() ? onProve() : this;
+    }
+
+    private void observeMembers() {
+        voters.observe();
+        if (members() > 0
+                && memberStream()
+                        .noneMatch(member ->
+                                member.hasRole(ControllerSingleton.ROLE) && !ENDING.contains(member.status()))) {
             founded = ClusterAge.WITHOUT_CONTROLLER;
-            return this;
         }
-        Set<Address> staying = voters.stream()
-                .filter(member -> !member.status().equals(MemberStatus.leaving()))
-                .map(Member::address)
-                .collect(Collectors.toSet());
-        if (staying.contains(selfAddress) && !staying.equals(savedVoters)) {
-            savedVoters = staying;
-            settings.voters().ifPresent(file -> file.write(staying));
-        }
-        return this;
     }
 
     private boolean isFirstSeed() {
@@ -356,8 +439,10 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         return cluster.selfMember().status().equals(MemberStatus.removed()) && !cluster.isTerminated();
     }
 
-    private boolean isMember(ProcessId process) {
-        return memberStream().anyMatch(member -> member.uniqueAddress().longUid() == process.uid());
+    private Optional<Member> member(ProcessId process) {
+        return memberStream()
+                .filter(member -> member.uniqueAddress().longUid() == process.uid())
+                .findAny();
     }
 
     /** Members of this node's cluster; 0 if it is in none. */

@@ -93,6 +93,11 @@ public final class SwellDowningProvider extends DowningProvider {
         };
     }
 
+    /** Whether a cluster with this configuration is Swell's own, and not one that a program runs by Akka's rules. */
+    static boolean isConfigured(Config config) {
+        return config.getString("akka.cluster.downing-provider-class").equals(SwellDowningProvider.class.getName());
+    }
+
     /** The role that the operator set for the strategy, or else that of nodes that can run the controller. */
     static String role(Config config) {
         String configured = configuredRole(config);

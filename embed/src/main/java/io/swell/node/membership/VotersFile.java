@@ -9,30 +9,34 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the members of the node's cluster that can run the controller, for the node's next start: {@code
- * node-PORT.voters} beside the saved state, in UTF-8.
+ * Keeps the {@link LastCluster} for the node's next start: {@code node-PORT.voters} beside the saved state, in UTF-8.
  *
  * <pre>
- * swell-voters 1
+ * swell-voters 2
  * akka://swell@node1:25520
  * akka://swell@node2:25520
+ * lost akka://swell@node3:25520
+ * removed
  * end
  * </pre>
  *
- * <p>A file that is missing, incomplete or of another version means that they are not known.
+ * <p>Without {@code lost} and {@code removed} it is written as version 1, which Swell 0.3 can read. A file that is missing, incomplete
+ * or of another version means that nothing is known.
  */
 final class VotersFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(VotersFile.class);
-    private static final String TITLE = "swell-voters 1";
+    private static final String PLAIN_TITLE = "swell-voters 1";
+    private static final String TITLE = "swell-voters 2";
+    private static final String LOST = "lost ";
+    private static final String REMOVED = "removed";
     private static final String END = "end";
 
     private final Path file;
@@ -41,16 +45,15 @@ final class VotersFile {
         this.file = file;
     }
 
-    /** The addresses of the members; empty if they are not known. */
-    Set<Address> read() {
+    /** Without voters if nothing is known. */
+    LastCluster<Address> read() {
         try {
             List<String> lines = Files.readAllLines(file);
             int last = lines.size() - 1;
-            if (last > 0 && lines.get(0).equals(TITLE) && lines.get(last).equals(END)) {
-                return lines.subList(1, last).stream()
-                        // The state folder may have moved between Akka and Pekko.
-                        .map(line -> AddressFromURIString.parse(line.replaceFirst("^\\w+:", "akka:")))
-                        .collect(Collectors.toSet());
+            if (last > 0
+                    && Set.of(PLAIN_TITLE, TITLE).contains(lines.get(0))
+                    && lines.get(last).equals(END)) {
+                return parse(lines.subList(1, last));
             }
             LOG.warn("Ignored an incomplete file: the members of this node's last cluster. file={}", file);
         } catch (NoSuchFileException e) {
@@ -58,13 +61,36 @@ final class VotersFile {
         } catch (IOException e) {
             LOG.warn("Cannot read the members of this node's last cluster. file={} why={}", file, e.toString());
         }
-        return Set.of();
+        return LastCluster.of(Set.of());
+    }
+
+    private static LastCluster<Address> parse(List<String> lines) {
+        Set<Address> voters = new HashSet<>();
+        Set<Address> lost = new HashSet<>();
+        for (String line : lines) {
+            if (line.startsWith(LOST)) {
+                lost.add(address(line.substring(LOST.length())));
+            } else if (!line.equals(REMOVED)) {
+                voters.add(address(line));
+            }
+        }
+        return new LastCluster<>(voters, lost, lines.contains(REMOVED));
+    }
+
+    /** The state folder may have moved between Akka and Pekko. */
+    private static Address address(String text) {
+        return AddressFromURIString.parse(text.replaceFirst("^\\w+:", "akka:"));
     }
 
     /** Replaces the file as a whole. A failure is logged only, since the file just makes a start safer. */
-    void write(Collection<Address> members) {
-        List<String> lines = new ArrayList<>(List.of(TITLE));
-        members.stream().map(Address::toString).sorted().forEach(lines::add);
+    void write(LastCluster<Address> last) {
+        List<String> lines =
+                new ArrayList<>(List.of(last.lost().isEmpty() && !last.wasRemoved() ? PLAIN_TITLE : TITLE));
+        last.voters().stream().map(Address::toString).sorted().forEach(lines::add);
+        last.lost().stream().map(node -> LOST + node).sorted().forEach(lines::add);
+        if (last.wasRemoved()) {
+            lines.add(REMOVED);
+        }
         lines.add(END);
         Path next = file.resolveSibling(file.getFileName() + ".new");
         try {

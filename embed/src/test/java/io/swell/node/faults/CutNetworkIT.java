@@ -83,17 +83,15 @@ class CutNetworkIT {
             NodeProcess second = cluster.start("second", ALL_ROLES);
             NodeProcess third = cluster.start("third", ALL_ROLES);
             cluster.awaitReporting(third, second);
-            first.scale(3);
-            cluster.awaitReplicas(3, first);
+            second.scale(3);
+            cluster.awaitReplicas(3, second);
 
             hosts.connectParts(true);
-            awaitRemoval(second);
-            awaitRemoval(third);
-            NodeProcess secondAgain = cluster.startAgain(second);
-            NodeProcess thirdAgain = cluster.startAgain(third);
+            awaitRemoval(first); // its cluster is the older one, but has no majority
+            NodeProcess firstAgain = cluster.startAgain(first);
 
-            cluster.awaitReporting(first, secondAgain, thirdAgain);
-            cluster.awaitReplicas(3, first, secondAgain, thirdAgain);
+            cluster.awaitReporting(second, third, firstAgain);
+            cluster.awaitReplicas(3, firstAgain, second, third);
         }
     }
 

@@ -56,7 +56,7 @@ class FoundingTest {
     @Test
     void anotherSeedNodeFormsAClusterOnlyAfterTheFirstHasBeenAwayLongEnough() {
         Founding<String> second = founding("b");
-        Map<String, Contact> withoutFirst = Map.of("a", Contact.ENDED, "c", Contact.OUTSIDE);
+        Map<String, Contact> withoutFirst = Map.of("a", Contact.REFUSED, "c", Contact.OUTSIDE);
 
         assertThat(second.isDue(withoutFirst, 0)).isFalse();
         assertThat(second.isDue(withoutFirst, 9_000)).isFalse();
@@ -72,9 +72,9 @@ class FoundingTest {
 
         assertThat(isDue(first, Map.of("b", Contact.SILENT, "c", Contact.SILENT)))
                 .isFalse();
-        assertThat(isDue(first, Map.of("b", Contact.IN_CLUSTER, "c", Contact.ENDED)))
+        assertThat(isDue(first, Map.of("b", Contact.IN_CLUSTER, "c", Contact.REFUSED)))
                 .isFalse();
-        Map<String, Contact> oneHangs = Map.of("b", Contact.SILENT, "c", Contact.ENDED);
+        Map<String, Contact> oneHangs = Map.of("b", Contact.SILENT, "c", Contact.REFUSED);
         assertThat(first.isDue(oneHangs, 0)).isFalse();
         assertThat(first.isDue(oneHangs, 29_000)).isFalse();
         assertThat(first.isDue(oneHangs, 30_000)).isTrue();
@@ -82,23 +82,50 @@ class FoundingTest {
 
     @Test
     void namesTheFormerMembersThatMayStillRunTheCluster() {
-        Founding<String> founding = new Founding<>(SEEDS, "a", Set.of("a", "b", "d"), PATIENCE);
+        Founding<String> founding = new Founding<>(SEEDS, "a", LastCluster.of(Set.of("a", "b", "d")), PATIENCE);
         Map<String, Contact> contacts = Map.of("b", Contact.SILENT, "c", Contact.OUTSIDE, "d", Contact.UNREACHABLE);
 
         assertThat(founding.possibleCluster(contacts)).containsExactlyInAnyOrder("b", "d");
         assertThat(isDue(founding, contacts)).isFalse();
-        assertThat(isDue(founding, Map.of("b", Contact.ENDED, "c", Contact.OUTSIDE, "d", Contact.UNREACHABLE)))
+        assertThat(isDue(founding, Map.of("b", Contact.REFUSED, "c", Contact.OUTSIDE, "d", Contact.UNREACHABLE)))
+                .isTrue();
+    }
+
+    @Test
+    void refusedConnectionsProveNothingToANodeWhoseClusterWentOnWithoutIt() {
+        Map<String, Contact> rejected = Map.of("b", Contact.REFUSED, "c", Contact.REFUSED);
+        LastCluster<String> removed = new LastCluster<>(Set.copyOf(SEEDS), Set.of(), true);
+
+        assertThat(isDue(new Founding<>(SEEDS, "a", removed, PATIENCE), rejected))
+                .isFalse();
+        assertThat(isDue(
+                        new Founding<>(SEEDS, "a", removed, PATIENCE),
+                        Map.of("b", Contact.OUTSIDE, "c", Contact.REFUSED)))
+                .isTrue();
+        assertThat(isDue(new Founding<>(SEEDS, "a", LastCluster.of(Set.copyOf(SEEDS)), PATIENCE), rejected))
+                .as("after a stop of all nodes")
+                .isTrue();
+    }
+
+    @Test
+    void theLastSeedNodeFormsAClusterOnceTheOthersAreDeclaredLost() {
+        Map<String, Contact> gone = Map.of("a", Contact.UNREACHABLE, "b", Contact.UNREACHABLE);
+        Set<String> voters = Set.copyOf(SEEDS);
+
+        assertThat(isDue(new Founding<>(SEEDS, "c", new LastCluster<>(voters, Set.of("a"), true), PATIENCE), gone))
+                .isFalse();
+        assertThat(isDue(new Founding<>(SEEDS, "c", new LastCluster<>(voters, Set.of("a", "b"), true), PATIENCE), gone))
                 .isTrue();
     }
 
     @Test
     void aNodeThatIsNoSeedNodeNeverFormsACluster() {
-        assertThat(isDue(founding("d"), Map.of("a", Contact.ENDED, "b", Contact.OUTSIDE, "c", Contact.OUTSIDE)))
+        assertThat(isDue(founding("d"), Map.of("a", Contact.REFUSED, "b", Contact.OUTSIDE, "c", Contact.OUTSIDE)))
                 .isFalse();
     }
 
     private static Founding<String> founding(String self) {
-        return new Founding<>(SEEDS, self, Set.of(), PATIENCE);
+        return new Founding<>(SEEDS, self, LastCluster.of(Set.of()), PATIENCE);
     }
 
     private static <N> boolean isDue(Founding<N> founding, Map<N, Contact> others) {
@@ -110,7 +137,8 @@ class FoundingTest {
         Set<Integer> former = haveBeenMembers ? Set.copyOf(seeds) : Set.of();
         return seeds.stream()
                 .filter(seed -> parts[seed] > 0)
-                .filter(seed -> isDue(new Founding<>(seeds, seed, former, PATIENCE), contacts(parts, seed)))
+                .filter(seed ->
+                        isDue(new Founding<>(seeds, seed, LastCluster.of(former), PATIENCE), contacts(parts, seed)))
                 .collect(Collectors.toList());
     }
 
@@ -119,7 +147,7 @@ class FoundingTest {
         for (int other = 0; other < parts.length; other++) {
             if (other != self) {
                 boolean isConnected = parts[other] == parts[self];
-                Contact away = parts[other] == 0 ? Contact.ENDED : Contact.UNREACHABLE;
+                Contact away = parts[other] == 0 ? Contact.REFUSED : Contact.UNREACHABLE;
                 contacts.put(other, isConnected ? Contact.OUTSIDE : away);
             }
         }

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.node.membership.OtherClusters.Side;
 import io.swell.shared.id.ProcessId;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OtherClustersTest {
 
     private static final Duration CERTAIN = Duration.ofSeconds(20);
     private static final ProcessId OTHER = new ProcessId("127.0.0.1:1", 1);
-    private static final Side OLD_AND_SMALL = new Side(1, 1_000);
-    private static final Side YOUNG_AND_LARGE = new Side(5, 2_000);
+    private static final Side OLD_AND_SMALL = new Side(1, 1_000, Optional.of(false));
+    private static final Side YOUNG_AND_LARGE = new Side(5, 2_000, Optional.of(false));
 
     private final OtherClusters clusters = new OtherClusters(CERTAIN, true);
 
@@ -33,6 +34,22 @@ class OtherClustersTest {
     void theOlderClusterStays() {
         clusters.givesUpFor(OTHER, YOUNG_AND_LARGE, OLD_AND_SMALL, 0);
         assertThat(clusters.givesUpFor(OTHER, YOUNG_AND_LARGE, OLD_AND_SMALL, 20_000))
+                .isFalse();
+    }
+
+    @Test
+    void theClusterWithTheMajorityStaysThoughItIsYounger() {
+        Side majority = new Side(2, 2_000, Optional.of(true));
+
+        assertThat(majority.givesUpFor(OLD_AND_SMALL)).isFalse();
+        assertThat(OLD_AND_SMALL.givesUpFor(majority)).isTrue();
+    }
+
+    @Test
+    void ageAloneDecidesAgainstANodeOfAnOlderVersion() {
+        assertThat(new Side(2, 2_000, Optional.of(true)).givesUpFor(new Side(1, 1_000, Optional.empty())))
+                .isTrue();
+        assertThat(OLD_AND_SMALL.givesUpFor(new Side(2, 2_000, Optional.empty())))
                 .isFalse();
     }
 

@@ -59,7 +59,9 @@ class SeedNodesTest {
     private long founded(TestProbe<SeedCommand> asking) {
         Adapter.toClassic(other.system())
                 .actorSelection("/system/" + SeedNodes.NAME)
-                .tell(new AskCluster(new ProcessId("127.0.0.1:1", 1), 0, asking.getRef(), -1), ActorRef.noSender());
+                .tell(
+                        new AskCluster(new ProcessId("127.0.0.1:1", 1), 0, asking.getRef(), -1, Optional.empty()),
+                        ActorRef.noSender());
         return asking.expectMessageClass(TellCluster.class).founded();
     }
 
@@ -72,7 +74,8 @@ class SeedNodesTest {
                         Behaviors.receiveMessage((SeedCommand question) -> {
                             restartedAsks.getRef().tell(question);
                             if (question instanceof AskCluster ask) {
-                                ask.replyTo().tell(new TellCluster(new ProcessId("127.0.0.1:1", 1), 4, 0));
+                                ask.replyTo()
+                                        .tell(new TellCluster(new ProcessId("127.0.0.1:1", 1), 4, 0, Optional.empty()));
                             }
                             return Behaviors.same();
                         }),
@@ -108,7 +111,8 @@ class SeedNodesTest {
                 Duration.ofMillis(300),
                 new Patience(patience, patience, patience),
                 true,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private static Address address(ActorTestKit node) {

@@ -22,9 +22,9 @@ class VotersFileTest {
     @Test
     void remembersTheMembers() {
         Path file = folder.resolve("new").resolve("node-25520.voters");
-        new VotersFile(file).write(List.of(OTHER, ONE));
+        new VotersFile(file).write(LastCluster.of(Set.of(OTHER, ONE)));
 
-        assertThat(new VotersFile(file).read()).isEqualTo(Set.of(ONE, OTHER));
+        assertThat(new VotersFile(file).read()).isEqualTo(LastCluster.of(Set.of(ONE, OTHER)));
         assertThat(file)
                 .content()
                 .isEqualTo(
@@ -37,25 +37,37 @@ class VotersFileTest {
     }
 
     @Test
+    void remembersLostNodesAndItsOwnRemovalInVersionTwo() {
+        Path file = folder.resolve("node-25520.voters");
+        LastCluster<Address> last = new LastCluster<>(Set.of(ONE), Set.of(OTHER), true);
+        new VotersFile(file).write(last);
+
+        assertThat(new VotersFile(file).read()).isEqualTo(last);
+        assertThat(file)
+                .content()
+                .isEqualTo("swell-voters 2\nakka://swell@node1:25520\nlost akka://swell@node2:25520\nremoved\nend\n");
+    }
+
+    @Test
     void readsAddressesOfAkkaAndPekko() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("voters"), "swell-voters 1\nakka://swell@node1:25520\npekko://swell@node2:25520\nend\n");
 
-        assertThat(new VotersFile(file).read()).isEqualTo(Set.of(ONE, OTHER));
+        assertThat(new VotersFile(file).read()).isEqualTo(LastCluster.of(Set.of(ONE, OTHER)));
     }
 
     @Test
     void knowsNoMembersIfTheFileIsMissingOrCannotBeRead() throws IOException {
         Path file = folder.resolve("node-25520.voters");
-        assertThat(new VotersFile(file).read()).isEmpty();
+        assertThat(new VotersFile(file).read().voters()).isEmpty();
         for (String content : List.of(
                 "",
                 "end",
                 "swell-voters 1\nakka://swell@node1:25520\n",
-                "swell-voters 2\nakka://swell@node1:25520\nend\n",
+                "swell-voters 3\nakka://swell@node1:25520\nend\n",
                 "swell-voters 1\nnode one\nend\n")) {
             Files.writeString(file, content);
-            assertThat(new VotersFile(file).read()).as(content).isEmpty();
+            assertThat(new VotersFile(file).read().voters()).as(content).isEmpty();
         }
     }
 }

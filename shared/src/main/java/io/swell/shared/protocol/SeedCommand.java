@@ -2,12 +2,14 @@ package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
 import io.swell.shared.id.ProcessId;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Messages between a node and its seed nodes that are not members of the same cluster, and from new members to old ones.
+ * Messages between a node and its seed nodes that are not members of the same cluster, and between members about their cluster.
  *
  * <p>{@code founded} is the time at which the cluster was formed, in milliseconds since 1970: 0 from nodes of version 0.1,
- * which do not send it, and -1 if it is not known yet.
+ * which do not send it, and -1 if it is not known yet. {@code standing} is empty from nodes up to version 0.3.
  */
 public sealed interface SeedCommand {
 
@@ -16,7 +18,8 @@ public sealed interface SeedCommand {
      *
      * @param members of the cluster of the node that asks, itself included; 0 if it is in none
      */
-    record AskCluster(ProcessId asker, int members, ActorRef<SeedCommand> replyTo, long founded)
+    record AskCluster(
+            ProcessId asker, int members, ActorRef<SeedCommand> replyTo, long founded, Optional<Standing> standing)
             implements SeedCommand, WireMessage {}
 
     /**
@@ -24,7 +27,16 @@ public sealed interface SeedCommand {
      *
      * @param members of the cluster of the node that answers, itself included; 0 if it is in none
      */
-    record TellCluster(ProcessId answerer, int members, long founded) implements SeedCommand, WireMessage {}
+    record TellCluster(ProcessId answerer, int members, long founded, Optional<Standing> standing)
+            implements SeedCommand, WireMessage {}
+
+    /**
+     * Whether the sender's cluster is the real one, as far as the sender knows.
+     *
+     * @param hasMajority whether most of the nodes that can run the controller are its members
+     * @param lost Akka addresses of nodes that an operator has declared lost for good
+     */
+    record Standing(boolean hasMajority, List<String> lost) {}
 
     /** Messages of the node's own actor. They never leave the JVM. */
     non-sealed interface Local extends SeedCommand {}

@@ -90,8 +90,8 @@ class WireRoundTripTest {
             Map.entry(ControllerCommand.HostReport.class, List.of("node")),
             Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline")),
             Map.entry(ChangeAnswer.class, List.of("storage")),
-            Map.entry(SeedCommand.AskCluster.class, List.of("founded")),
-            Map.entry(SeedCommand.TellCluster.class, List.of("founded")));
+            Map.entry(SeedCommand.AskCluster.class, List.of("founded", "standing")),
+            Map.entry(SeedCommand.TellCluster.class, List.of("founded", "standing")));
 
     @Test
     void everyMessageArrivesAsItWasSent() throws Exception {
@@ -205,8 +205,8 @@ class WireRoundTripTest {
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
                                 + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
-                        prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded]",
-                        prefix + "SeedCommand$TellCluster[answerer, members, founded]",
+                        prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",
+                        prefix + "SeedCommand$TellCluster[answerer, members, founded, standing]",
                         prefix + "ReplicaCommand$DeclineSlot[handle]",
                         prefix + "LargeMessage$Request[execute, replica]",
                         prefix + "LargeMessage$Response[completed, handle]",

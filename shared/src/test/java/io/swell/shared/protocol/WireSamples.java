@@ -200,8 +200,13 @@ final class WireSamples {
                         true,
                         -1),
                 new ReplicaCommand.Abandon(7, handle, true),
-                new SeedCommand.AskCluster(PROCESS, 5, seed, 1_760_000_000_000L),
-                new SeedCommand.TellCluster(PROCESS, 0, -1),
+                new SeedCommand.AskCluster(
+                        PROCESS,
+                        5,
+                        seed,
+                        1_760_000_000_000L,
+                        Optional.of(new SeedCommand.Standing(true, List.of("akka://swell@node3:25520")))),
+                new SeedCommand.TellCluster(PROCESS, 0, -1, Optional.of(new SeedCommand.Standing(false, List.of()))),
                 new ReplicaCommand.DeclineSlot(handle),
                 new LargeMessage.Request(
                         new ReplicaCommand.Execute(

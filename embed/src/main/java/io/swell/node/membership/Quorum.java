@@ -1,0 +1,121 @@
+package io.swell.node.membership;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Tells the real cluster from a second one: the real one has most of the voters, the nodes that can run the controller.
+ *
+ * <p>Voters are the seed nodes and the other members with the role {@code controller}. Seed nodes count however long they are away,
+ * and all nodes name the same ones, so among them two clusters cannot both have a majority, even after disks were lost. Other voters
+ * come and go, but a cluster without a majority neither admits one nor drops one that has crashed: it could make itself the majority.
+ *
+ * <p>A single seed node is only an address to join at. Without seed nodes, discovery or the program decides where a cluster is
+ * formed, and addresses may change with each start, so the voters are the present members.
+ *
+ * @param <N> an address
+ */
+final class Quorum<N> {
+
+    private final N self;
+    private final List<N> seeds;
+    private final Set<N> seedsWithoutRole = new HashSet<>();
+    private final Set<N> remembered;
+    private final Set<N> lost;
+    private Set<N> present = Set.of();
+    private boolean wasRemoved;
+
+    Quorum(N self, List<N> seeds, LastCluster<N> last) {
+        this.self = self;
+        this.seeds = List.copyOf(seeds);
+        this.remembered = new HashSet<>(last.voters());
+        this.lost = new HashSet<>(last.lost());
+        this.wasRemoved = last.wasRemoved();
+    }
+
+    /**
+     * Takes in the members of this node's cluster, without those that are leaving it or are being removed.
+     *
+     * @param controllers those with the role
+     * @param others those without it
+     */
+    void observe(Set<N> controllers, Set<N> others) {
+        if (!remembered.contains(self) && controllers.contains(self)) {
+            remembered.clear(); // of the time when this node had another address
+        }
+        present = Set.copyOf(controllers);
+        wasRemoved = false;
+        lost.removeAll(controllers);
+        remembered.removeAll(others);
+        seedsWithoutRole.removeAll(controllers);
+        seeds.stream().filter(others::contains).forEach(seedsWithoutRole::add);
+        if (seeds.isEmpty() || voters().isEmpty() || hasMajority()) {
+            rememberPresent();
+        }
+    }
+
+    /** An older member has a majority. What this node remembers from before it joined is out of date. */
+    void rememberPresent() {
+        remembered.clear();
+        remembered.addAll(present);
+    }
+
+    /** A node leaves in order, so it takes no part of the cluster with it. */
+    void leaves(N node) {
+        if (!node.equals(self)) {
+            remembered.remove(node);
+        }
+    }
+
+    /** This node is on the losing side of a partition, or of two clusters. */
+    void removed() {
+        remembered.addAll(voters());
+        wasRemoved = true;
+    }
+
+    /** The nodes no longer count, until they are members again. */
+    void declareLost(Collection<N> nodes) {
+        nodes.stream()
+                .filter(node -> !node.equals(self) && !present.contains(node))
+                .forEach(lost::add);
+    }
+
+    Set<N> voters() {
+        Set<N> voters = new HashSet<>(remembered);
+        if (seeds.size() > 1) {
+            seeds.stream().filter(seed -> !seedsWithoutRole.contains(seed)).forEach(voters::add);
+        }
+        voters.removeAll(lost);
+        return voters;
+    }
+
+    /** The voters that are members of this node's cluster. */
+    Set<N> present() {
+        Set<N> voters = voters();
+        voters.retainAll(present);
+        return voters;
+    }
+
+    /** The voters that are not. */
+    Set<N> missing() {
+        Set<N> voters = voters();
+        voters.removeAll(present);
+        return voters;
+    }
+
+    /** The smallest majority. */
+    int needed() {
+        return voters().size() / 2 + 1;
+    }
+
+    boolean hasMajority() {
+        return present().size() >= needed();
+    }
+
+    /** For the next start. */
+    LastCluster<N> memory() {
+        return new LastCluster<>(remembered, lost, wasRemoved);
+    }
+}
