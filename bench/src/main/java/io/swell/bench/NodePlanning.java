@@ -103,7 +103,7 @@ final class NodePlanning implements Bench {
                 .collect(Collectors.joining("\n"));
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
                         "swell.node-pools.general { resources.cpu = " + of.nodeCpu() + ", max-nodes = " + NODES
-                                + ", keep-empty = 1d }\n" + "swell.deployments { " + deployments + " }")
+                                + ", keep-empty = 1d }\n" + "swell.deployment-defaults.autoscaling.share-when-quiet = false\n" + "swell.deployments { " + deployments + " }")
                 .withFallback(ConfigFactory.defaultReference()));
         DeployedSpecs specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
         Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);

@@ -56,6 +56,7 @@ public final class PoolNode {
                 akka.remote.artery.advanced.tcp.connection-timeout = 30s
                 swell.cluster.size = 10
                 swell.deployment-defaults.handler = io.swell.node.demo.DemoHandler
+                swell.deployment-defaults.autoscaling.share-when-quiet = false
                 swell.node-pools.general {
                   resources.cpu = %d
                   max-nodes = %d
