@@ -91,6 +91,26 @@ tests:
           - { labels: '{alertname="SwellPromiseBroken", job="staging", deployment="shop"}', value: 1 }
           - { labels: '{alertname="SwellRequestsFail", job="staging", deployment="shop"}', value: 1 }
 
+  - name: a bad hour within the day's allowance does not alert, but a bad day and an incident do
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x360 }
+      - { series: 'swell_requests_total{job="live", deployment="bad-hour", outcome="completed"}', values: 0+1000x360 }
+      - { series: 'swell_requests_late_total{job="live", deployment="bad-hour"}', values: 0x299 0+30x60 }
+      - { series: 'swell_requests_late_allowed_ratio{job="live", deployment="bad-hour"}', values: 0.01x360 }
+      - { series: 'swell_requests_total{job="live", deployment="bad-day", outcome="completed"}', values: 0+1000x360 }
+      - { series: 'swell_requests_late_total{job="live", deployment="bad-day"}', values: 0+20x360 }
+      - { series: 'swell_requests_late_allowed_ratio{job="live", deployment="bad-day"}', values: 0.01x360 }
+      - { series: 'swell_requests_total{job="live", deployment="incident", outcome="completed"}', values: 0+1000x360 }
+      - { series: 'swell_requests_late_total{job="live", deployment="incident"}', values: 0x329 0+80x30 }
+      - { series: 'swell_requests_late_allowed_ratio{job="live", deployment="incident"}', values: 0.01x360 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6h
+        exp_samples:
+          - { labels: '{alertname="SwellPromiseBroken", job="live", deployment="bad-day"}', value: 1 }
+          - { labels: '{alertname="SwellPromiseBroken", job="live", deployment="incident"}', value: 1 }
+
   - name: jobs that die alert for an hour, also across a fail-over, and old ones do not
     interval: 1m
     input_series:

@@ -101,10 +101,12 @@ final class NodePlanning implements Bench {
                 .mapToObj(i -> "d" + i + " { replicas = " + each * of.demandFactor() + ", resources.cpu = "
                         + (1 + i % 3) / 2.0 + " }")
                 .collect(Collectors.joining("\n"));
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        "swell.node-pools.general { resources.cpu = " + of.nodeCpu() + ", max-nodes = " + NODES
-                                + ", keep-empty = 1d }\n" + "swell.deployment-defaults.autoscaling.share-when-quiet = false\n" + "swell.deployments { " + deployments + " }")
-                .withFallback(ConfigFactory.defaultReference()));
+        SwellSettings settings =
+                SwellSettings.fromConfig(ConfigFactory.parseString("swell.node-pools.general { resources.cpu = "
+                                + of.nodeCpu() + ", max-nodes = " + NODES + ", keep-empty = 1d }\n"
+                                + "swell.deployment-defaults.autoscaling.share-when-quiet = false\n"
+                                + "swell.deployments { " + deployments + " }")
+                        .withFallback(ConfigFactory.defaultReference()));
         DeployedSpecs specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
         Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
         ReplicaFleet fleet =
