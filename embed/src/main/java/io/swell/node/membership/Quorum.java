@@ -12,12 +12,15 @@ import java.util.Set;
  * and all nodes name the same ones, so among them two clusters cannot both have a majority, even after disks were lost. Other voters
  * come and go, but a cluster without a majority neither admits one nor drops one that has crashed: it could make itself the majority.
  *
- * <p>A single seed node is only an address to join at. Without seed nodes, discovery or the program decides where a cluster is
+ * <p>One or two seed nodes are only addresses to join at. Without seed nodes, discovery or the program decides where a cluster is
  * formed, and addresses may change with each start, so the voters are the present members.
  *
  * @param <N> an address
  */
 final class Quorum<N> {
+
+    /** A majority of fewer would need all of them, so that none could start first or hand over to the other. */
+    private static final int FEWEST_COUNTED_SEEDS = 3;
 
     private final N self;
     private final List<N> seeds;
@@ -84,7 +87,7 @@ final class Quorum<N> {
 
     Set<N> voters() {
         Set<N> voters = new HashSet<>(remembered);
-        if (seeds.size() > 1) {
+        if (seeds.size() >= FEWEST_COUNTED_SEEDS) {
             seeds.stream().filter(seed -> !seedsWithoutRole.contains(seed)).forEach(voters::add);
         }
         voters.removeAll(lost);

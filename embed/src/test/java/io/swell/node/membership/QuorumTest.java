@@ -77,6 +77,21 @@ class QuorumTest {
     }
 
     @Test
+    void oneOfTwoSeedNodesMayStartAloneAndHandOverToTheOther() {
+        List<String> two = List.of("a", "b");
+        Quorum<String> first = with(quorum("a", two), "a");
+        assertThat(first.hasMajority()).isTrue();
+        with(first, "a", "b");
+        Quorum<String> second = with(quorum("b", two), "a", "b");
+
+        second.leaves("a");
+
+        assertThat(with(second, "b").hasMajority()).isTrue();
+        assertThat(with(new Quorum<>("a", two, first.memory()), "a").hasMajority())
+                .isFalse();
+    }
+
+    @Test
     void seedNodesCountThoughTheyLeftInOrder() {
         Quorum<String> quorum = with(quorum("a", SEEDS), "a", "b", "c");
         quorum.leaves("b");
