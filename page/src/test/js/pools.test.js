@@ -2,11 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { saving } from "../../main/resources/io/swell/node/page/pools.js";
 
-const usage = { seconds: 36_000, peakNodes: 5, pricePerHour: 0.5, deployments: {}, spare: 0, starting: 0, draining: 0, unusable: 0 };
+const usage = { seconds: 36_000, peakNodes: 9, pricePerHour: 0.5, deployments: {}, spare: 0, starting: 0, draining: 0, unusable: 0 };
 
 test("the cost of a pool stands beside that of a fixed fleet", () => {
   const bills = { paid: { nodeSeconds: 108_000, price: 15 }, fixedFleet: { nodeSeconds: 180_000, price: 25 } };
-  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 40 % less than its own peak of 5 nodes.");
+  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 40 % less than a fixed fleet of 5 nodes.");
+});
+
+test("a pool that costs more than the fixed fleet says so", () => {
+  const bills = { paid: { nodeSeconds: 108_000, price: 15 }, fixedFleet: { nodeSeconds: 72_000, price: 10 } };
+  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 50 % more than a fixed fleet of 2 nodes.");
 });
 
 test("a pool without nodes and without a price is compared with nothing", () => {

@@ -18,8 +18,8 @@ import io.swell.shared.input.BadInput;
 import io.swell.simulator.Backend;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Trace;
+import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.peers.Baseline;
-import io.swell.simulator.swell.ClusterOutcome;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
 import java.nio.file.Path;
@@ -101,9 +101,16 @@ final class SimulateCommand extends Subcommand {
             names = "--node-start",
             paramLabel = "TIME",
             description =
-                    "Play all deployments together on the node pools, whose nodes take so long to join, and show what a month costs. "
+                    "Play all deployments together on the node pools, whose nodes take so long to join, and compare the cost with a fixed fleet and with Kubernetes. "
                             + "--trace then takes recordings, or NAME=FILE for each deployment.")
     private @Nullable String nodeStart;
+
+    @Option(
+            names = "--pod-start",
+            paramLabel = "TIME",
+            description = "With --node-start: time that a pod of Kubernetes takes to start on a running node "
+                    + "(default: 35s, but at least --cold-start, and at most that and --node-start together).")
+    private @Nullable String podStart;
 
     @Option(
             names = "--bottleneck",
@@ -136,7 +143,8 @@ final class SimulateCommand extends Subcommand {
             paramLabel = "NAME",
             description = "ray-serve, ray-serve-fast, knative, hpa-external, hpa-utilization, "
                     + "fixed (the best fixed size) or fixed=N; may be repeated. "
-                    + "Without policy and baseline: the deployment as it is configured.")
+                    + "Without policy and baseline: the deployment as it is configured. "
+                    + "With --node-start: fixed, kubernetes (default: both) or none.")
     private List<String> baselines = new ArrayList<>();
 
     @Option(
@@ -189,7 +197,9 @@ final class SimulateCommand extends Subcommand {
         Backend backend = bottleneck == null
                 ? Backend.UNLIMITED
                 : Backend.of(flags.wholeNumber("--bottleneck", bottleneck, 1, Integer.MAX_VALUE));
+        CostComparison.Choice compared = comparedFleets(flags);
         List<Contender> others = baselines.stream()
+                .filter(name -> joining.isEmpty())
                 .flatMap(name -> flags.parsed("--baseline", name, Baseline::named).stream())
                 .toList();
         Map<String, String> values = settings(flags);
@@ -206,12 +216,12 @@ final class SimulateCommand extends Subcommand {
             ClusterPlay cluster =
                     new ClusterPlay(config, values, joining.get(), streams().err()::println);
             cluster.deployments().forEach(CheckedFiles::requirePolicy);
-            ClusterOutcome outcome;
+            CostComparison costs;
             try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
                 cluster.read(sources, law, named, random, progress);
-                outcome = cluster.play(cold, patience, warm, random.nextDouble(), progress);
+                costs = cluster.play(cluster.loads(cold, patience, warm), random.nextDouble(), compared, progress);
             }
-            show(outcome);
+            show(new ClusterReport(costs));
             return ExitCode.OK;
         }
         DeploymentId chosen =
@@ -245,16 +255,31 @@ final class SimulateCommand extends Subcommand {
         flags.require(deployment == null, "--deployment", rule, "given");
         flags.require(bottleneck == null, "--bottleneck", rule, "given");
         flags.require(policies.isEmpty(), "--policy", rule + " (try --set policy=NAME)", "given");
-        flags.require(baselines.isEmpty(), "--baseline", rule, "given");
         flags.require(html == null, "--html", rule, "given");
         flags.require(!bound, "--bound", rule, "given");
         flags.require(!sweep, "--sweep", rule, "given");
     }
 
-    private void show(ClusterOutcome outcome) {
-        ClusterReport.lines(outcome).forEach(streams().out()::println);
+    /** What {@code --node-start} compares Swell with. */
+    private CostComparison.Choice comparedFleets(Flags flags) {
+        flags.require(podStart == null || nodeStart != null, "--pod-start", "needs --node-start", "given");
+        for (String name : nodeStart == null ? List.<String>of() : baselines) {
+            flags.require(
+                    List.of("fixed", "kubernetes", "none").contains(name),
+                    "--baseline",
+                    "must be fixed, kubernetes or none beside --node-start",
+                    name);
+        }
+        return new CostComparison.Choice(
+                baselines.isEmpty() || baselines.contains("fixed"),
+                baselines.isEmpty() || baselines.contains("kubernetes"),
+                Optional.ofNullable(podStart).map(time -> flags.duration("--pod-start", time)));
+    }
+
+    private void show(ClusterReport report) {
+        report.lines().forEach(streams().out()::println);
         if (json != null) {
-            ClusterReport.write(json, outcome);
+            report.write(json);
         }
     }
 

@@ -55,6 +55,6 @@ final class NodeLines {
                         "at most %d added, for %.0f node-seconds; %.0f if kept all the time",
                         usage.peakNodes(),
                         usage.paid().nodeSeconds(),
-                        usage.fixedFleet().nodeSeconds());
+                        usage.peakNodes() * usage.seconds());
     }
 }

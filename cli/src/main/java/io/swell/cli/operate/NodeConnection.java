@@ -8,6 +8,7 @@ import io.swell.node.management.view.ErrorView;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
 import io.swell.simulator.replay.Advice;
+import io.swell.simulator.replay.IdleAdvice;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
@@ -79,11 +80,20 @@ public final class NodeConnection {
 
     /** Has the node search for better settings. It holds each request for some seconds while the search goes on. */
     public Advice advice(DeploymentId deployment) throws NotDone {
+        return search("/page/advice?name=" + deployment, Advice.class);
+    }
+
+    /** The same for the deployments that could do without their last replica. */
+    public IdleAdvice idleAdvice() throws NotDone {
+        return search("/page/idle-advice", IdleAdvice.class);
+    }
+
+    private <T> T search(String path, Class<T> result) throws NotDone {
         try {
             while (true) {
-                String answer = send("POST", "/page/advice?name=" + deployment, "{}");
+                String answer = send("POST", path, "{}");
                 if (!NodeAnswers.read(answer, JsonNode.class).path("searching").asBoolean()) {
-                    return NodeAnswers.read(answer, Advice.class);
+                    return NodeAnswers.read(answer, result);
                 }
             }
         } catch (JsonProcessingException e) {

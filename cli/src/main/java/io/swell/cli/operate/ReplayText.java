@@ -9,6 +9,7 @@ import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.Comparison;
 import io.swell.simulator.replay.Estimate;
+import io.swell.simulator.replay.IdleAdvice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,6 +96,65 @@ public final class ReplayText {
                     .lines()
                     .forEach(lines::add));
         }
+        return lines;
+    }
+
+    /** For each pool the idle deployments, what their callers would wait, and the configuration if it frees a node. */
+    public static List<String> lines(IdleAdvice advice) {
+        if (advice.pools().isEmpty()) {
+            return List.of(
+                    "min-replicas = 0 would free no node: no deployment on a pool keeps an idle replica for long.");
+        }
+        List<String> lines = new ArrayList<>();
+        for (IdleAdvice.OfPool pool : advice.pools()) {
+            if (!lines.isEmpty()) {
+                lines.add("");
+            }
+            lines.addAll(
+                    pool.freesANode()
+                            ? lines(pool)
+                            : List.of("min-replicas = 0 would free no node of the pool " + pool.name()
+                                    + ": its idle replicas ("
+                                    + pool.deployments().size() + ") reserve too little. Keep them warm."));
+        }
+        return lines;
+    }
+
+    private static List<String> lines(IdleAdvice.OfPool pool) {
+        TextTable table = new TextTable(
+                "deployment",
+                ">requests",
+                ">without a replica",
+                ">frees nodes",
+                ">first call waits",
+                ">late now",
+                ">late then",
+                "promise then");
+        for (IdleAdvice.Sleeper each : pool.deployments()) {
+            table.row(
+                    each.deployment(),
+                    Figures.whole((double) each.requests()),
+                    Math.round(100 * each.asleep()) + " %",
+                    String.format(Locale.ROOT, "%.2f", each.freedNodes()),
+                    each.coldStart() == null ? "its start" : Figures.seconds(each.coldStart()),
+                    Figures.percent(each.late()),
+                    Figures.percent(each.lateAtZero()),
+                    each.keepsPromise() ? "kept" : "BROKEN");
+        }
+        double freed = pool.deployments().stream()
+                .mapToDouble(IdleAdvice.Sleeper::freedNodes)
+                .sum();
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT,
+                "min-replicas = 0 would free up to %.2f nodes of the pool %s on average:",
+                freed,
+                pool.name()));
+        lines.addAll(table.lines());
+        lines.add("If no node has room, a first call waits about " + Figures.seconds(pool.nodeStart())
+                + " more, for a new node.");
+        lines.add("");
+        lines.addAll(pool.configuration().lines().toList());
         return lines;
     }
 

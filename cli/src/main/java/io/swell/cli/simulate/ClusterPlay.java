@@ -14,6 +14,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.input.DurationText;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
+import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.swell.ClusterOutcome;
 import io.swell.simulator.swell.ClusterSimulation;
 import io.swell.simulator.trace.LoadedTrace;
@@ -62,11 +63,25 @@ public final class ClusterPlay {
 
     private final SwellSettings settings;
     private final List<DeploymentConfig> deployments;
+    private final String flag;
     private final Consumer<String> warnings;
     private final Map<DeploymentId, LoadedTrace> traces = new HashMap<>();
 
     /** @param values of {@code --set}; keys of a deployment are set for each */
     public ClusterPlay(Path file, Map<String, String> values, Duration nodeStart, Consumer<String> warnings) {
+        this(settings(file, values, nodeStart), "--trace", warnings);
+    }
+
+    /** @param flag that names the files, for messages */
+    ClusterPlay(SwellSettings settings, String flag, Consumer<String> warnings) {
+        this.settings = settings;
+        this.deployments =
+                settings.deployments().stream().filter(DeploymentConfig::hosted).toList();
+        this.flag = flag;
+        this.warnings = warnings;
+    }
+
+    private static SwellSettings settings(Path file, Map<String, String> values, Duration nodeStart) {
         SwellSettings declared = ConfigurationFile.read(file).settings();
         if (declared.nodePools().isEmpty()) {
             throw BadInput.of("--node-start", "needs a pool under swell.node-pools in " + file, "none");
@@ -82,10 +97,7 @@ public final class ClusterPlay {
             }
             overrides.put(pool.path() + ".start-time", nodeStart.toMillis() + "ms");
         }
-        this.settings = ConfigurationFile.read(file).settings(overrides, "--set");
-        this.deployments =
-                settings.deployments().stream().filter(DeploymentConfig::hosted).toList();
-        this.warnings = warnings;
+        return ConfigurationFile.read(file).settings(overrides, "--set");
     }
 
     /** Those with replicas, as {@code --set} has changed them. */
@@ -117,13 +129,13 @@ public final class ClusterPlay {
             requests += trace.trace().size();
             if (requests > RequestLimit.ofProcess().most()) {
                 throw BadInput.of(
-                        "--trace",
+                        flag,
                         "must have at most " + RequestLimit.ofProcess().most() + " requests in all, for this heap",
                         requests);
             }
         }
         if (traces.isEmpty()) {
-            throw BadInput.of("--trace", "must have requests of one of " + names(), "none");
+            throw BadInput.of(flag, "must have requests of one of " + names(), "none");
         }
     }
 
@@ -131,7 +143,7 @@ public final class ClusterPlay {
         Map<DeploymentId, List<Path>> files = new TreeMap<>();
         for (Source source : sources) {
             source.deployment().ifPresent(name -> files.computeIfAbsent(
-                            find(name).orElseThrow(() -> BadInput.of("--trace", "must name one of " + names(), name)),
+                            find(name).orElseThrow(() -> BadInput.of(flag, "must name one of " + names(), name)),
                             first -> new ArrayList<>())
                     .add(source.file()));
         }
@@ -142,8 +154,7 @@ public final class ClusterPlay {
         Optional<Set<DeploymentId>> recorded = TraceFiles.recorded(unnamed, warn);
         if (recorded.isEmpty()) {
             if (deployments.size() > 1 || !files.isEmpty()) {
-                throw BadInput.of(
-                        "--trace", "must be files of recordings, or NAME=FILE with one of " + names(), unnamed);
+                throw BadInput.of(flag, "must be files of recordings, or NAME=FILE with one of " + names(), unnamed);
             }
             deployments.forEach(only -> files.put(only.id(), unnamed));
         }
@@ -169,14 +180,21 @@ public final class ClusterPlay {
         return deployments.stream().map(each -> each.id().name()).collect(Collectors.joining(", "));
     }
 
+    /** Plays the loads with Swell, and then with the others. */
+    public CostComparison play(
+            List<ClusterSimulation.Load> loads, double phase, CostComparison.Choice others, Progress progress) {
+        ClusterOutcome outcome = ClusterSimulation.run(settings, loads, phase, inPercent(progress, "Swell"));
+        return CostComparison.of(
+                outcome, loads, settings.nodePools(), others, inPercent(progress, "fixed fleet and Kubernetes"));
+    }
+
     /**
-     * Plays what was read.
+     * What was read, for each deployment.
      *
      * @param slo replaces {@code slo.wait} of each deployment
      * @param warm replicas of each deployment at the start; empty for as recorded, or as its load needs
      */
-    public ClusterOutcome play(
-            Duration coldStart, Optional<Duration> slo, OptionalInt warm, double phase, Progress progress) {
+    public List<ClusterSimulation.Load> loads(Duration coldStart, Optional<Duration> slo, OptionalInt warm) {
         List<ClusterSimulation.Load> loads = new ArrayList<>();
         for (DeploymentConfig declared : deployments) {
             AutoscalingConfig scaling = declared.autoscaling();
@@ -201,14 +219,15 @@ public final class ClusterPlay {
                             scaling.maxReplicas(),
                             replicas)));
         }
-        return ClusterSimulation.run(settings, loads, phase, inPercent(progress, "Swell"));
+        return loads;
     }
 
     /** Begins a part of a hundred steps, which follow the share of it that is done. */
     private static DoubleConsumer inPercent(Progress progress, String part) {
         progress.begin(100);
+        progress.step(part);
         return new DoubleConsumer() {
-            private int begun;
+            private int begun = 1;
 
             @Override
             public void accept(double share) {

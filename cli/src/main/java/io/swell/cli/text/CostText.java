@@ -1,6 +1,5 @@
 package io.swell.cli.text;
 
-import io.swell.shared.protocol.NodesStatus.Bill;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import java.util.Comparator;
 import java.util.List;
@@ -14,17 +13,29 @@ public final class CostText {
 
     private CostText() {}
 
-    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h, 38 % less than its own peak of 5 nodes (8.50)}. */
+    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h, 38 % less than a fixed fleet of 5 nodes (8.50)}. */
     public static String sentence(Usage usage) {
-        String paid = amount(usage.paid().nodeSeconds() / 3_600) + " node-hours"
-                + (isPriced(usage) ? " for " + price(usage.paid().price()) : "") + " in " + time(usage.seconds());
+        String paid = paid(usage);
         if (usage.fixedFleet().nodeSeconds() == 0) {
             return paid;
         }
         long saved = Math.round(
                 100 * (1 - usage.paid().nodeSeconds() / usage.fixedFleet().nodeSeconds()));
-        return paid + ", " + (saved > 0 ? saved + " % less than" : "as much as") + " " + fixedFleet(usage)
+        return paid + ", "
+                + (saved == 0 ? "as much as" : Math.abs(saved) + (saved > 0 ? " % less than" : " % more than")) + " a "
+                + fixedFleet(usage)
                 + (isPriced(usage) ? " (" + price(usage.fixedFleet().price()) + ")" : "");
+    }
+
+    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h}. */
+    public static String paid(Usage usage) {
+        return amount(usage.paid().nodeSeconds() / 3_600) + " node-hours"
+                + (isPriced(usage) ? " for " + price(usage.paid().price()) : "") + " in " + time(usage.seconds());
+    }
+
+    /** Node-hours in a column, with the digits that its total needs. */
+    public static String hours(double nodeSeconds, double totalNodeSeconds) {
+        return String.format(Locale.ROOT, totalNodeSeconds < 3_600 ? "%.3f" : "%,.1f", nodeSeconds / 3_600);
     }
 
     /** Node-hours by use, the largest deployment first, then their sum and the fixed fleet. */
@@ -48,7 +59,9 @@ public final class CostText {
         row(table, "draining", usage.draining(), usage);
         row(table, "unusable room", usage.unusable(), usage);
         row(table, "total", usage.paid().nodeSeconds(), usage);
-        row(table, fixedFleet(usage), usage.fixedFleet().nodeSeconds(), usage);
+        if (usage.fixedNodes() > 0) {
+            row(table, fixedFleet(usage), usage.fixedFleet().nodeSeconds(), usage);
+        }
         return table.withoutEmptyColumns("price").lines();
     }
 
@@ -56,15 +69,13 @@ public final class CostText {
         double all = usage.paid().nodeSeconds();
         table.row(
                 use,
-                String.format(Locale.ROOT, all < 3_600 ? "%.3f" : "%,.1f", nodeSeconds / 3_600),
-                isPriced(usage)
-                        ? price(Bill.of(nodeSeconds, usage.pricePerHour()).price())
-                        : "-",
+                hours(nodeSeconds, all),
+                isPriced(usage) ? price(all == 0 ? 0 : usage.paid().price() * nodeSeconds / all) : "-",
                 all == 0 ? "-" : Math.round(100 * nodeSeconds / all) + " %");
     }
 
     private static String fixedFleet(Usage usage) {
-        return "its own peak of " + nodes(usage.peakNodes());
+        return "fixed fleet of " + nodes(usage.fixedNodes());
     }
 
     private static boolean isPriced(Usage usage) {

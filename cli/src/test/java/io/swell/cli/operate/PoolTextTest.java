@@ -15,15 +15,22 @@ import org.junit.jupiter.api.Test;
 
 class PoolTextTest {
 
-    private static final Usage USAGE =
-            Usage.of(36_000, 5, 0.5, Map.of("api", 18_000.0, "web", 54_000.0), 18_000, 7_200, 3_600, 7_200);
+    private static final Usage USAGE = Usage.of(
+                    36_000, 9, 0.5, Map.of("api", 18_000.0, "web", 54_000.0), 18_000, 7_200, 3_600, 7_200)
+            .billed(15, 5);
 
     @Test
     void statusHasTheCostAndTheTroublesOfEachPool() throws Exception {
         assertThat(text(OperatorRequest.showAll(), USAGE))
                 .endsWith(
-                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than its own peak of 5 nodes (25.00)",
+                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than a fixed fleet of 5 nodes (25.00)",
                         "pool general is in trouble: exceeded quota", "no node is ordered for llm");
+    }
+
+    @Test
+    void statusSaysWhenAFixedFleetWouldBeCheaper() throws Exception {
+        assertThat(text(OperatorRequest.showAll(), USAGE.billed(15, 2)))
+                .anyMatch(line -> line.endsWith("50 % more than a fixed fleet of 2 nodes (10.00)"));
     }
 
     @Test
@@ -39,7 +46,7 @@ class PoolTextTest {
                         "draining 1.0 0.50 3 %",
                         "unusable room 2.0 1.00 7 %",
                         "total 30.0 15.00 100 %",
-                        "its own peak of 5 nodes 50.0 25.00 167 %");
+                        "fixed fleet of 5 nodes 50.0 25.00 167 %");
     }
 
     @Test

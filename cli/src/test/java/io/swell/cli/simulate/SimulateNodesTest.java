@@ -52,8 +52,8 @@ class SimulateNodesTest {
 
         assertThat(apart.at("/pools/general/peakNodes").asInt())
                 .isLessThan(together.at("/pools/general/peakNodes").asInt());
-        assertThat(together.at("/month/paid/price").asDouble())
-                .isLessThan(0.6 * together.at("/month/fixedFleet/price").asDouble());
+        assertThat(apart.at("/pools/general/fixedFleet/price").asDouble())
+                .isLessThan(together.at("/pools/general/fixedFleet/price").asDouble());
     }
 
     @Test
@@ -74,7 +74,71 @@ class SimulateNodesTest {
                                 "web=" + load("web", 100, 5))
                         .output())
                 .contains("pool general was in trouble: needs ", "but max-nodes is 1")
-                .contains("a month of this load (730 h) costs 365.00; its own peak, kept all the time, costs 365.00");
+                .containsPattern(
+                        "A month of this load \\(730 h\\) costs (49|50)[0-9]\\.") // a node and 0.375 for controllers
+                .contains("extrapolated from only 100 s");
+    }
+
+    @Test
+    void saysThatSwellIsNotTheCheapestForASteadyLoadSinceItsControllersCount() throws IOException {
+        String output = simulate("--node-start 60s --warm-replicas 3", "web=" + load("web", 600, 5))
+                .output();
+        JsonNode result = Json.MAPPER.readTree(folder.resolve("result.json").toFile());
+
+        // Two replicas of web keep the promise, and one of api is its minimum. Three controllers take 0.75 of 2
+        // processors.
+        assertThat(result.at("/comparison/fixed/nodeSeconds").asDouble()).isCloseTo(2 * 600, within(1.0));
+        assertThat(result.at("/comparison/swell/nodeSeconds").asDouble()).isCloseTo(2.375 * 600, within(3.0));
+        assertThat(result.at("/deployments/web/workNodeSeconds").asDouble()).isEqualTo(3_000 / 4 * 0.5);
+        assertThat(result.at("/deployments/web/reserveNodeSeconds").asDouble()).isCloseTo(3 * 300 - 375, within(3.0));
+        assertThat(output).contains("Swell is not the cheapest: a fixed fleet of 2 nodes costs 16 % less.");
+        assertThat(output.lines()).contains("   2 |" + ".".repeat(84), "   1 |" + "#".repeat(84));
+    }
+
+    @Test
+    void marksEachBrokenPromiseAndAddsUpTheLateRequests() throws IOException {
+        String output = simulate(
+                        "--node-start 60s --warm-replicas 1",
+                        "web=" + load("web", 100, 1, 300, 9),
+                        "api=" + load("api", 400, 1))
+                .output();
+
+        assertThat(output)
+                .containsPattern("\napi +400 +0.00 % +kept")
+                .containsPattern("\nweb +2,800 +[0-9.]+ % +BROKEN")
+                .containsPattern("\n\\(all\\) +3,200 +[0-9.]+ % +BROKEN")
+                .contains("Swell breaks the promise; a fixed fleet of 2 nodes keeps it.");
+    }
+
+    @Test
+    void anOvershootEnlargesNeitherFixedFleet() throws IOException {
+        JsonNode result = played("--node-start 60s --warm-replicas 1", "web=" + load("web", 100, 1, 300, 11));
+        JsonNode pool = result.at("/pools/general");
+
+        // 11 requests at a time need three replicas, and api has one.
+        assertThat(pool.path("peakNodes").asInt()).isGreaterThan(3);
+        assertThat(result.at("/comparison/fixed/setting").asText()).isEqualTo("2 nodes");
+        assertThat(pool.at("/fixedFleet/nodeSeconds").asDouble()
+                        / pool.path("seconds").asDouble())
+                .isCloseTo(2, within(1e-6));
+    }
+
+    @Test
+    void baselineChoosesWhatIsCompared() throws IOException {
+        String load = "web=" + load("web", 10, 1);
+
+        assertThat(played("--node-start 5s --baseline none", load)
+                        .path("comparison")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly("swell");
+        assertThat(played("--node-start 5s --baseline kubernetes", load)
+                        .path("comparison")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly("swell", "kubernetesUsual", "kubernetesTuned");
+        assertThat(simulate("--node-start 5s --baseline knative", load).refusal())
+                .contains("--baseline must be fixed, kubernetes or none");
     }
 
     @Test

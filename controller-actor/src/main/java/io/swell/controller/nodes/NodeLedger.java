@@ -7,7 +7,9 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Roster.Entry;
+import io.swell.shared.protocol.NodesStatus.Bill;
 import io.swell.shared.protocol.NodesStatus.Usage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +22,12 @@ final class NodeLedger {
 
     /** Keeps a status within one message. */
     private static final int MOST_DEPLOYMENTS = 200;
+
+    /** The limit of {@code max-nodes}. */
+    private static final int MOST_NODES = 1_000;
+
+    /** The fixed fleet may be too small for this share of the load, as by the default of {@code slo.violations}. */
+    private static final double UNSERVED = 0.01;
 
     /** Nodes, or node-seconds. */
     private static final class Uses {
@@ -46,6 +54,12 @@ final class NodeLedger {
     private double seconds;
     private int nodes;
     private int peak;
+    /** Added up as the time passes, since the price of a node may change. */
+    private double price;
+
+    private double pricePerHour;
+    /** How long the load needed 0, 1, 2 and more nodes. */
+    private final List<Double> secondsByNeed = new ArrayList<>();
 
     /** Books the time since the last call as the nodes were then, and notes how they are now. To be called before room is planned. */
     void count(Pool pool, Layout layout, Collection<Shape> shapes, long now) {
@@ -53,6 +67,7 @@ final class NodeLedger {
             double passed = (double) (now - countedMicros) / Times.SECOND;
             total.add(present, passed);
             seconds += passed;
+            price += Bill.of(nodes * passed, pricePerHour).price();
             history.add(
                     passed,
                     nodes,
@@ -61,6 +76,7 @@ final class NodeLedger {
                             .sum());
         }
         countedMicros = now;
+        pricePerHour = pool.config().pricePerHour();
         present = new Uses();
         nodes = pool.problem().isEmpty() ? pool.roster.unfilled() : 0;
         present.starting = nodes;
@@ -125,8 +141,42 @@ final class NodeLedger {
         return nodes;
     }
 
+    /** The load needed so many nodes for that long. */
+    void needed(double need, double forSeconds) {
+        int whole = (int) Math.min(MOST_NODES, Math.ceil(need - 1e-6));
+        while (secondsByNeed.size() <= whole) {
+            secondsByNeed.add(0.0);
+        }
+        secondsByNeed.set(whole, secondsByNeed.get(whole) + forSeconds);
+    }
+
+    List<Double> secondsByNeed() {
+        return List.copyOf(secondsByNeed);
+    }
+
+    /** The fewest nodes that were enough while all but a hundredth of the load came. */
+    private int fixedNodes() {
+        double load = 0;
+        for (int need = 0; need < secondsByNeed.size(); need++) {
+            load += need * secondsByNeed.get(need);
+        }
+        double unserved = 0;
+        for (int need = secondsByNeed.size() - 1; need > 0; need--) {
+            unserved += need * secondsByNeed.get(need);
+            if (unserved > UNSERVED * load) {
+                return need;
+            }
+        }
+        return 0;
+    }
+
     /** Adds what an earlier controller has counted. */
-    void add(Usage earlier) {
+    void add(PoolMemory memory) {
+        Usage earlier = memory.usage();
+        price += earlier.paid().price();
+        for (int need = 0; need < memory.secondsByNeed().size(); need++) {
+            needed(need, memory.secondsByNeed().get(need));
+        }
         Uses uses = new Uses();
         uses.deployments.putAll(earlier.deployments());
         uses.spare = earlier.spare();
@@ -138,7 +188,7 @@ final class NodeLedger {
         peak = Math.max(peak, earlier.peakNodes());
     }
 
-    Usage usage(double pricePerHour) {
+    Usage usage(double presentPrice) {
         List<Map.Entry<String, Double>> largestFirst = total.deployments.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .toList();
@@ -149,7 +199,7 @@ final class NodeLedger {
                     largestFirst.get(i).getValue(),
                     Double::sum);
         }
-        return Usage.of(
-                seconds, peak, pricePerHour, shown, total.spare, total.starting, total.draining, total.unusable);
+        return Usage.of(seconds, peak, presentPrice, shown, total.spare, total.starting, total.draining, total.unusable)
+                .billed(price, fixedNodes());
     }
 }

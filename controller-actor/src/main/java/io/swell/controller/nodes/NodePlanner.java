@@ -194,13 +194,20 @@ public final class NodePlanner implements NodeSupply {
         return troubles;
     }
 
+    /** For so long the load needed these nodes, by pool. */
+    void loadNeeded(Map<String, Double> nodes, double seconds) {
+        pools.forEach((name, pool) ->
+                pool.ledger.needed(Math.max(pool.config().minNodes(), nodes.getOrDefault(name, 0.0)), seconds));
+    }
+
     /** What the next controller should continue from. */
     public List<PoolMemory> memory() {
         return pools.values().stream()
                 .map(pool -> new PoolMemory(
                         pool.config().name(),
                         pool.startTimes.all(),
-                        pool.ledger.usage(pool.config().pricePerHour())))
+                        pool.ledger.usage(pool.config().pricePerHour()),
+                        pool.ledger.secondsByNeed()))
                 .toList();
     }
 
@@ -210,7 +217,7 @@ public final class NodePlanner implements NodeSupply {
             Pool pool = pools.get(memory.pool());
             if (pool != null) {
                 memory.startMicros().forEach(pool.startTimes::add);
-                pool.ledger.add(memory.usage());
+                pool.ledger.add(memory);
             }
         }
     }

@@ -52,6 +52,8 @@ public final class NodeScaler {
     /** By worker and address, when a process last offered to read its backlog. */
     private final Map<DeploymentId, Map<String, Long>> offers = new HashMap<>();
 
+    private final NodesForLoad nodesForLoad;
+
     private long dueMicros;
     private long sampleMicros;
     private long hostNews;
@@ -72,6 +74,7 @@ public final class NodeScaler {
         this.beganMicros = nowMicros;
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
+        this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
         if (planner.hasPools()) {
             fleet.setSupply(planner);
         }
@@ -134,6 +137,7 @@ public final class NodeScaler {
             }
         }
         fleet.supplyChanged();
+        nodesForLoad.measure(snapshot, nowMicros);
         return commands;
     }
 

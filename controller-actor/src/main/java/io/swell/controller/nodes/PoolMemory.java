@@ -16,9 +16,11 @@ import java.util.TreeMap;
  * What a controller has measured of a pool, for the next one. No decision is unsafe without it.
  *
  * @param startMicros how long the latest nodes took to start, oldest first
+ * @param secondsByNeed how long the load needed 0, 1, 2 and more nodes
  */
-public record PoolMemory(String pool, List<Long> startMicros, Usage usage) {
+public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<Double> secondsByNeed) {
 
+    /** The bills of all pools follow the pools. Version 0.3 does not write them, and stops reading before them. */
     private static final int FORMAT = 1;
 
     public static byte[] write(List<PoolMemory> pools) {
@@ -28,6 +30,9 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage) {
             out.writeInt(pools.size());
             for (PoolMemory pool : pools) {
                 pool.write(out);
+            }
+            for (PoolMemory pool : pools) {
+                pool.writeBills(out);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -54,12 +59,34 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage) {
         }
     }
 
+    private void writeBills(DataOutputStream out) throws IOException {
+        out.writeDouble(usage.paid().price());
+        out.writeInt(usage.fixedNodes());
+        out.writeInt(secondsByNeed.size());
+        for (double seconds : secondsByNeed) {
+            out.writeDouble(seconds);
+        }
+    }
+
+    private PoolMemory readBills(DataInputStream in) throws IOException {
+        Usage billed = usage.billed(in.readDouble(), in.readInt());
+        List<Double> seconds = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            seconds.add(in.readDouble());
+        }
+        return new PoolMemory(pool, startMicros, billed, seconds);
+    }
+
     /** Nothing if the bytes are cut off or have a later format. */
     public static List<PoolMemory> read(byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             List<PoolMemory> pools = new ArrayList<>();
             for (int left = in.readByte() == FORMAT ? in.readInt() : 0; left > 0; left--) {
                 pools.add(read(in));
+            }
+            boolean hasBills = in.available() > 0;
+            for (int i = 0; hasBills && i < pools.size(); i++) {
+                pools.set(i, pools.get(i).readBills(in));
             }
             return pools;
         } catch (IOException e) {
@@ -88,6 +115,7 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage) {
                         in.readDouble(),
                         in.readDouble(),
                         in.readDouble(),
-                        in.readDouble()));
+                        in.readDouble()),
+                List.of());
     }
 }

@@ -210,6 +210,29 @@ class ShrinkingPoolsTest {
     }
 
     @Test
+    void theFixedFleetSurvivesAFailOverAndWhatVersion03SavedIsRead() {
+        PooledCluster cluster = new PooledCluster(CLUSTER)
+                .scale("small", 4)
+                .run(200)
+                .scale("small", 1)
+                .run(100);
+        byte[] saved = PoolMemory.write(cluster.scaler.planner().memory());
+        Usage before = cluster.pool().usage();
+        cluster.replaceController();
+        cluster.scaler.planner().restore(PoolMemory.read(saved));
+
+        assertThat(cluster.run(100).pool().usage().fixedNodes()).isEqualTo(2);
+        assertThat(cluster.pool().usage().paid().price())
+                .isCloseTo(before.paid().price() + 100 * 0.01, withinPercentage(2));
+
+        int bills = Double.BYTES + 2 * Integer.BYTES + 3 * Double.BYTES;
+        PoolMemory old =
+                PoolMemory.read(Arrays.copyOf(saved, saved.length - bills)).get(0);
+        assertThat(old.usage().paid().price()).isCloseTo(before.paid().price(), withinPercentage(0.1));
+        assertThat(old.secondsByNeed()).isEmpty();
+    }
+
+    @Test
     void theNextControllerContinuesFromWhatWasMeasured() {
         PooledCluster cluster = new PooledCluster(CLUSTER).scale("small", 2).run(100);
         byte[] saved = PoolMemory.write(cluster.scaler.planner().memory());

@@ -26,9 +26,11 @@ final class PoolMeters {
                     "swell.nodes.wanted", "Nodes that all replicas need, by their resources.", PoolStatus::wanted),
             new PoolFigure(
                     "swell.pool.nodes", "Nodes that are paid for, also those that start or end.", PoolStatus::count),
+            new PoolFigure("swell.pool.peak.nodes", "Most nodes at a time.", pool -> pool.usage()
+                    .peakNodes()),
             new PoolFigure(
-                    "swell.pool.peak.nodes", "Most nodes at a time: the size of a fixed fleet.", pool -> pool.usage()
-                            .peakNodes()),
+                    "swell.pool.fixed.nodes", "Nodes of the fixed fleet that the load would need.", pool -> pool.usage()
+                            .fixedNodes()),
             new PoolFigure("swell.pool.price.per.hour", "Price of one node, as configured.", pool -> pool.usage()
                     .pricePerHour()),
             new PoolFigure(

@@ -39,13 +39,15 @@ class PoolMetersTest {
                         .value())
                 .isEqualTo(1);
         assertThat(registry.get("swell.pool.price.per.hour").gauge().value()).isEqualTo(0.17);
+        assertThat(registry.get("swell.pool.fixed.nodes").gauge().value()).isEqualTo(2);
 
         meters.hide();
         assertThat(registry.find("swell.pool.troubles").gauges()).isEmpty();
     }
 
     private void show(long term, double seconds) {
-        Usage usage = Usage.of(seconds, 3, 0.17, Map.of("echo", seconds), 2 * seconds, 0, 0, 0);
+        Usage usage = Usage.of(seconds, 3, 0.17, Map.of("echo", seconds), 2 * seconds, 0, 0, 0)
+                .billed(0, 2);
         meters.show(
                 new Term(term, 1),
                 List.of(new PoolStatus(

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * GET /page/past?names=X,Y     the last hour of some, in sixty steps
  * POST /page/what-if?name=X    {"upscale-delay": "5s"}: the last hour of one again, with other settings
  * POST /page/advice?name=X     better settings for that hour; {"searching": true} until they are found
+ * POST /page/idle-advice       the deployments for which min-replicas = 0 would free a node, the same
  * </pre>
  *
  * Only {@code /} is meant for people; what the scripts ask for may change with them.
@@ -117,11 +118,18 @@ public final class PagePart implements ManagementPart {
                     DeploymentId name = deployment(parameter(request, "name"));
                     yield Optional.of(RequestBody.read(request, system)
                             .thenCompose(body -> whatIf.advise(name))
-                            .thenApply(advice ->
-                                    JsonResponses.ok(advice.isPresent() ? advice.get() : new Unfinished(true))));
+                            .thenApply(Routes::found));
                 }
+                case "idle-advice" ->
+                    Optional.of(RequestBody.read(request, system)
+                            .thenCompose(body -> whatIf.adviseOnIdle())
+                            .thenApply(Routes::found));
                 default -> PageFiles.response(path.get(1)).map(CompletableFuture::completedFuture);
             };
+        }
+
+        private static HttpResponse found(Optional<Record> advice) {
+            return JsonResponses.ok(advice.orElse(new Unfinished(true)));
         }
 
         private static Optional<CompletionStage<HttpResponse>> now(HttpResponse response) {

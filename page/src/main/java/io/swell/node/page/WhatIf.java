@@ -9,11 +9,12 @@ import io.swell.node.management.Refusal;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
-import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.Advisor;
 import io.swell.simulator.replay.Comparison;
+import io.swell.simulator.replay.IdleAdvisor;
 import io.swell.simulator.replay.RememberedLoad;
 import io.swell.simulator.replay.Replayer;
 import io.swell.simulator.replay.SettingChanges;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Replays the last hour of deployments: one comparison and one search at a time, since each takes a processor. */
@@ -46,7 +48,7 @@ final class WhatIf {
     private final HistoryClient history;
     private final Executor blocking;
     private final AtomicBoolean isPlaying = new AtomicBoolean();
-    private final Map<DeploymentId, CompletableFuture<Advice>> searches = new ConcurrentHashMap<>();
+    private final Map<Optional<DeploymentId>, CompletableFuture<Record>> searches = new ConcurrentHashMap<>();
 
     WhatIf(ActorSystem<?> system, SwellSettings settings, ControllerClient controller, Configurations configurations) {
         this.settings = settings;
@@ -76,25 +78,53 @@ final class WhatIf {
     }
 
     /** Starts a search for better settings, or joins the one that runs. Empty if it needs longer; it goes on meanwhile. */
-    synchronized CompletionStage<Optional<Advice>> advise(DeploymentId deployment) {
-        @Nullable CompletableFuture<Advice> search = searches.get(deployment);
+    CompletionStage<Optional<Record>> advise(DeploymentId deployment) {
+        return search(Optional.of(deployment), () -> replayer(deployment)
+                .thenApplyAsync(replayer -> new Advisor(replayer).advise(), blocking));
+    }
+
+    /** The same for the deployments that could do without their last replica. They are fetched and played one at a time. */
+    CompletionStage<Optional<Record>> adviseOnIdle() {
+        return search(Optional.empty(), () -> controller.status(0).thenCompose(status -> {
+            IdleAdvisor advisor = new IdleAdvisor();
+            CompletionStage<Void> played = CompletableFuture.completedFuture(null);
+            for (DeploymentStatus each : status.deployments()) {
+                played = played.thenCompose(before -> replayerWithoutNodes(each.deployment()))
+                        .thenAcceptAsync(replayer -> advisor.add(withNodes(replayer, status)), blocking);
+            }
+            return played.thenApply(all -> advisor.advice());
+        }));
+    }
+
+    /** @param subject empty for all deployments */
+    private synchronized CompletionStage<Optional<Record>> search(
+            Optional<DeploymentId> subject, Supplier<CompletionStage<Record>> start) {
+        @Nullable CompletableFuture<Record> search = searches.get(subject);
         if (search == null) {
             if (!searches.values().stream().allMatch(CompletableFuture::isDone)) {
                 throw new Refusal(
                         StatusCodes.SERVICE_UNAVAILABLE, "a search for another deployment is running; try again");
             }
-            search = replayer(deployment)
-                    .thenApplyAsync(replayer -> new Advisor(replayer).advise(), blocking)
-                    .toCompletableFuture();
-            searches.put(deployment, search);
-            CompletionStage<Advice> unused = search.whenCompleteAsync(
-                    (advice, failure) -> searches.remove(deployment),
+            search = start.get().toCompletableFuture();
+            searches.put(subject, search);
+            CompletionStage<Record> unused = search.whenCompleteAsync(
+                    (advice, failure) -> searches.remove(subject),
                     CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS, Runnable::run));
         }
         return search.thenApply(Optional::of).completeOnTimeout(Optional.empty(), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     private CompletionStage<Replayer> replayer(DeploymentId deployment) {
+        return replayerWithoutNodes(deployment)
+                .thenCompose(replayer -> replayer.nodes().isEmpty()
+                        ? CompletableFuture.completedFuture(replayer)
+                        : controller
+                                .status(0)
+                                .thenApply(status -> withNodes(replayer, status))
+                                .exceptionally(failure -> replayer));
+    }
+
+    private CompletionStage<Replayer> replayerWithoutNodes(DeploymentId deployment) {
         CompletionStage<Optional<DeploymentStatus>> status = controller.deployment(deployment);
         CompletionStage<String> bottleneck = status.thenApply(found -> found.flatMap(DeploymentStatus::performance)
                         .map(Performance::diagnosis)
@@ -112,27 +142,15 @@ final class WhatIf {
                             new RequestLimit(RequestLimit.ofProcess().most() / 4);
                     return new Replayer(remembered.load(limit), present, settings, applied <= remembered.startMillis());
                 }))
-                .thenCombine(bottleneck, Replayer::withBottleneck)
-                .thenCompose(this::withNodes);
+                .thenCombine(bottleneck, Replayer::withBottleneck);
     }
 
-    private CompletionStage<Replayer> withNodes(Replayer replayer) {
-        if (replayer.nodes().isEmpty()) {
-            return CompletableFuture.completedFuture(replayer);
-        }
-        return controller
-                .status(0)
-                .thenApply(status -> {
-                    int replicas = status.deployments().stream()
-                            .filter(each ->
-                                    each.deployment().equals(replayer.present().id()))
-                            .mapToInt(each -> each.starting() + each.running() + each.draining())
-                            .sum();
-                    return status.nodes()
-                            .map(nodes -> replayer.withNodes(nodes, replicas))
-                            .orElse(replayer);
-                })
-                .exceptionally(failure -> replayer);
+    private static Replayer withNodes(Replayer replayer, ClusterStatus status) {
+        int replicas = status.deployments().stream()
+                .filter(each -> each.deployment().equals(replayer.present().id()))
+                .mapToInt(each -> each.starting() + each.running() + each.draining())
+                .sum();
+        return status.nodes().map(nodes -> replayer.withNodes(nodes, replicas)).orElse(replayer);
     }
 
     private CompletionStage<DeploymentConfig> configuration(DeploymentId deployment) {

@@ -45,14 +45,21 @@ function price(value) {
  *
  * @param {Usage} usage
  */
-export function saving({ paid, fixedFleet, seconds, peakNodes, pricePerHour }) {
+export function saving(usage) {
+  const { paid, fixedFleet, seconds, pricePerHour } = usage;
   const hours = fixed(paid.nodeSeconds / 3600, paid.nodeSeconds < 3600 ? 2 : 1);
   const cost = `${hours} node-hours${pricePerHour > 0 ? " for " + price(paid.price) : ""} in ${duration(seconds)}`;
   if (fixedFleet.nodeSeconds === 0) {
     return cost + ".";
   }
   const saved = Math.round(100 * (1 - paid.nodeSeconds / fixedFleet.nodeSeconds));
-  return `${cost}, ${saved > 0 ? saved + " % less than" : "as much as"} its own peak of ${plural(peakNodes, "node")}.`;
+  const compared = saved === 0 ? "as much as" : `${Math.abs(saved)} % ${saved > 0 ? "less" : "more"} than`;
+  return `${cost}, ${compared} a fixed fleet of ${plural(fixedNodes(usage), "node")}.`;
+}
+
+/** @param {Usage} usage */
+function fixedNodes({ fixedFleet, seconds }) {
+  return seconds > 0 ? Math.round(fixedFleet.nodeSeconds / seconds) : 0;
 }
 
 /**
@@ -61,8 +68,8 @@ export function saving({ paid, fixedFleet, seconds, peakNodes, pricePerHour }) {
  * @param {Pool} pool
  * @param {number} at
  */
-function chart({ timeline: { stepSeconds, paid, used }, usage: { peakNodes } }, at) {
-  const most = Math.max(1, peakNodes);
+function chart({ timeline: { stepSeconds, paid, used }, usage }, at) {
+  const most = Math.max(1, usage.peakNodes, fixedNodes(usage));
   const steps = Math.max(1, paid.length);
   /** @param {number[]} values */
   const area = (values) => `M0 ${most}${values.map((value, i) => `V${most - value}H${i + 1}`).join("")}V${most}Z`;
@@ -72,14 +79,14 @@ function chart({ timeline: { stepSeconds, paid, used }, usage: { peakNodes } }, 
   return h(
     "figure",
     {},
-    h("figcaption", {}, key("ghost", "paid"), key("load", "used by replicas"), key("text", "peak")),
+    h("figcaption", {}, key("ghost", "paid"), key("load", "used by replicas"), key("text", "fixed fleet")),
     h("div", { class: "scale" }, h("span", {}, count(most)), h("span", {}, "0")),
     svg(
       "svg",
       { viewBox: `0 0 ${steps} ${most}`, preserveAspectRatio: "none", role: "img", "aria-label": "Nodes over time" },
       svg("path", { class: "paid", d: area(paid) }),
       svg("path", { class: "used", d: area(used) }),
-      svg("path", { class: "fixed", d: `M0 ${most - peakNodes}H${steps}` }),
+      svg("path", { class: "fixed", d: `M0 ${most - fixedNodes(usage)}H${steps}` }),
     ),
     h("div", { class: "times" }, h("span", {}, moment(new Date(began).toISOString())), h("span", {}, clock(at / 1000))),
   );
@@ -98,7 +105,7 @@ function bill(usage) {
       { class: kind },
       h("th", {}, use),
       h("td", {}, fixed(seconds / 3600, all < 3600 ? 3 : 1)),
-      isPriced && h("td", {}, price((seconds / 3600) * usage.pricePerHour)),
+      isPriced && h("td", {}, price(all > 0 ? (usage.paid.price * seconds) / all : 0)),
       h("td", {}, percent(all > 0 ? seconds / all : null)),
     );
   return h(
@@ -112,7 +119,7 @@ function bill(usage) {
     row("Draining", usage.draining),
     row("Unusable room", usage.unusable),
     row("Total", all, "total"),
-    row("Its own peak of " + plural(usage.peakNodes, "node"), usage.fixedFleet.nodeSeconds, "soft"),
+    fixedNodes(usage) > 0 && row("Fixed fleet of " + plural(fixedNodes(usage), "node"), usage.fixedFleet.nodeSeconds, "soft"),
   );
 }
 

@@ -106,7 +106,8 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param draining replicas that drain, and nodes that are closed or end
      * @param unusable free room in which no replica fits, and nodes that cannot be reached
      * @param paid all of these together
-     * @param fixedFleet what {@code peakNodes} would have cost all the time
+     * @param fixedFleet the fewest nodes that the load needed in all but its highest hundredth, for all the time. Controllers before
+     *     version 0.4 count {@code peakNodes}
      */
     public record Usage(
             double seconds,
@@ -130,7 +131,28 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
                     .sum();
         }
 
-        /** Adds up the bills. */
+        /** The size of {@link #fixedFleet}. */
+        public int fixedNodes() {
+            return seconds == 0 ? 0 : (int) Math.round(fixedFleet.nodeSeconds() / seconds);
+        }
+
+        /** The same with the price that was paid, and a fixed fleet of that size at the same mean price of a node. */
+        public Usage billed(double price, int fixedNodes) {
+            double meanPerHour = paid.nodeSeconds() > 0 ? price / paid.nodeSeconds() * 3_600 : pricePerHour;
+            return new Usage(
+                    seconds,
+                    peakNodes,
+                    pricePerHour,
+                    deployments,
+                    spare,
+                    starting,
+                    draining,
+                    unusable,
+                    new Bill(paid.nodeSeconds(), price),
+                    Bill.of(fixedNodes * seconds, meanPerHour));
+        }
+
+        /** Adds up the bills, at one price and with a fixed fleet of {@code peakNodes}. */
         public static Usage of(
                 double seconds,
                 int peakNodes,

@@ -1,14 +1,16 @@
 package io.swell.simulator.replay;
 
-import io.swell.controller.fleet.Packing;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
-import java.util.Comparator;
+import io.swell.simulator.cost.Footprint;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,21 +19,51 @@ import java.util.Optional;
  *
  * @param pool the one that holds the replicas
  * @param share of a node that one replica takes
+ * @param idleShare the same for a single replica that is idle
  * @param others nodes' worth of the pool that is taken without this deployment; negative if it also runs outside the pool
  */
-public record FreedNodes(NodePoolConfig pool, double share, double others) {
+public record FreedNodes(NodePoolConfig pool, double share, double idleShare, double others) {
+
+    /** What the controller reserves of the declared processors of an idle replica. */
+    private static final double IDLE_CPU_SHARE = 1.0 / 256;
 
     /** Without a cluster, the others count with their {@code min-replicas}. Empty if no pool fits the deployment. */
     public static Optional<FreedNodes> of(DeploymentConfig deployment, SwellSettings settings) {
-        return home(deployment, settings)
-                .map(pool -> new FreedNodes(
-                        pool,
-                        share(deployment, pool),
-                        settings.deployments().stream()
-                                .filter(other -> !other.id().equals(deployment.id())
-                                        && home(other, settings).equals(Optional.of(pool)))
-                                .mapToDouble(other -> other.autoscaling().minReplicas() * share(other, pool))
-                                .sum()));
+        return alone(deployment, settings)
+                .map(own -> own.beside(settings.deployments().stream()
+                        .filter(other -> !other.id().equals(deployment.id()))
+                        .mapToDouble(other -> alone(other, settings)
+                                .filter(each -> each.pool.name().equals(own.pool.name()))
+                                .map(each -> each.taken(other.autoscaling().minReplicas()))
+                                .orElse(0.0))
+                        .sum()));
+    }
+
+    private static Optional<FreedNodes> alone(DeploymentConfig deployment, SwellSettings settings) {
+        return Footprint.of(deployment.resources(), settings.nodePools())
+                .filter(footprint -> deployment.hosted())
+                .map(footprint ->
+                        new FreedNodes(footprint.pool(), footprint.share(), idleShare(deployment, footprint), 0));
+    }
+
+    /** A quiet replica that shares keeps all resources but processors. */
+    private static double idleShare(DeploymentConfig deployment, Footprint whole) {
+        if (!deployment.autoscaling().overlays().shareWhenQuiet()) {
+            return whole.share();
+        }
+        Map<String, Double> reserved = new HashMap<>(deployment.resources().amounts());
+        reserved.computeIfPresent("cpu", (name, cpu) -> cpu * IDLE_CPU_SHARE);
+        return Footprint.of(new ResourceAmounts(reserved), List.of(whole.pool()))
+                .orElse(whole)
+                .share();
+    }
+
+    private FreedNodes beside(double nodes) {
+        return new FreedNodes(pool, share, idleShare, nodes);
+    }
+
+    private double taken(int replicas) {
+        return replicas == 1 ? idleShare : replicas * share;
     }
 
     /** The same with the pool as it is now, while the deployment has so many replicas. */
@@ -41,24 +73,12 @@ public record FreedNodes(NodePoolConfig pool, double share, double others) {
                 .flatMap(each -> each.nodes().stream())
                 .mapToDouble(NodeStatus::used)
                 .sum();
-        return new FreedNodes(pool, share, used - replicas * share);
+        return beside(used - taken(replicas));
     }
 
-    /** Like the planner, it leaves scarce resources to those that need them, and then takes the cheapest. */
-    private static Optional<NodePoolConfig> home(DeploymentConfig deployment, SwellSettings settings) {
-        return settings.nodePools().stream()
-                .filter(pool -> deployment.hosted() && share(deployment, pool) <= 1)
-                .min(Comparator.<NodePoolConfig>comparingInt(pool -> Packing.scarceKinds(pool.resources()))
-                        .thenComparingDouble(pool -> pool.pricePerHour() * share(deployment, pool)));
-    }
-
-    private static double share(DeploymentConfig deployment, NodePoolConfig pool) {
-        return deployment.resources().amounts().entrySet().stream()
-                .filter(need -> need.getValue() > 0)
-                .mapToDouble(
-                        need -> need.getValue() / pool.resources().amounts().getOrDefault(need.getKey(), 0.0))
-                .max()
-                .orElse(0);
+    /** Whether a node can go if idle replicas of that size go, this deployment's among them. */
+    boolean freesANode(double idleShares) {
+        return wholeNodes(idleShare - idleShares) < wholeNodes(idleShare);
     }
 
     /** Empty unless the change has fewer replica-seconds. */
@@ -70,9 +90,9 @@ public record FreedNodes(NodePoolConfig pool, double share, double others) {
         double seconds = 0;
         for (int i = 0; i < periods.size(); i++) {
             double length = periods.get(i).watched();
-            freed += length
-                    * (nodes(configured.replicas().get(i))
-                            - nodes(changed.replicas().get(i)));
+            double before = configured.replicas().get(i);
+            double each = before <= 1 ? idleShare : share; // the last replica goes only while it is idle
+            freed += length * (nodes(before, each) - nodes(changed.replicas().get(i), each));
             seconds += length;
         }
         if (freed <= 0) {
@@ -87,12 +107,13 @@ public record FreedNodes(NodePoolConfig pool, double share, double others) {
     }
 
     /** A mean of 2.5 replicas stands for 2 half of the time, and for 3 the other half. */
-    private double nodes(double meanReplicas) {
+    private double nodes(double meanReplicas, double each) {
         double fewer = Math.floor(meanReplicas);
-        return wholeNodes(fewer) + (meanReplicas - fewer) * (wholeNodes(fewer + 1) - wholeNodes(fewer));
+        return wholeNodes(fewer * each)
+                + (meanReplicas - fewer) * (wholeNodes((fewer + 1) * each) - wholeNodes(fewer * each));
     }
 
-    private double wholeNodes(double replicas) {
-        return Math.max(pool.minNodes(), Math.min(pool.maxNodes(), Math.ceil(others + replicas * share - 1e-6)));
+    private double wholeNodes(double taken) {
+        return Math.max(pool.minNodes(), Math.min(pool.maxNodes(), Math.ceil(others + taken - 1e-6)));
     }
 }

@@ -14,10 +14,12 @@ import java.util.OptionalDouble;
  * @param pools by name, what their nodes have cost
  * @param packedNodeSeconds of the targets, perfectly packed on nodes that come and go at once; empty with several pools
  * @param troubles the first of each pool that had any, such as reaching {@code max-nodes}
+ * @param nodes of all pools over time, in equal steps
  */
 public record ClusterOutcome(
         double seconds,
         List<Outcome> deployments,
         Map<String, Usage> pools,
         OptionalDouble packedNodeSeconds,
-        Map<String, String> troubles) {}
+        Map<String, String> troubles,
+        List<Double> nodes) {}

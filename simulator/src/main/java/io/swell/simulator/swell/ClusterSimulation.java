@@ -12,6 +12,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.NodeSeries;
 import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
 import java.util.LinkedHashMap;
@@ -109,6 +110,7 @@ public final class ClusterSimulation {
                 .max()
                 .orElseThrow();
         double packed = 0;
+        NodeSeries nodes = new NodeSeries(end);
         while (seconds() <= end || controller.status().isEmpty()) {
             if (seconds() > end - 2) {
                 controller.planSoon();
@@ -116,6 +118,7 @@ public final class ClusterSimulation {
             turn();
             if (turns % TURNS_PER_SECOND == 0) {
                 packed += packedTargets(settings.nodePools().get(0));
+                nodes.add(seconds() - 1, seconds(), controller.nodes());
                 progress.accept(Math.min(1, seconds() / end));
             }
         }
@@ -130,7 +133,8 @@ public final class ClusterSimulation {
                         .toList(),
                 pools,
                 pools.size() == 1 ? OptionalDouble.of(packed) : OptionalDouble.empty(),
-                troubles);
+                troubles,
+                nodes.means());
     }
 
     private void turn() {

@@ -166,6 +166,11 @@ final class PlayedController {
         hasNewsForPlanner = true;
     }
 
+    /** Including those that start or end. */
+    int nodes() {
+        return platform.nodes.size();
+    }
+
     /** Empty before the first plan. */
     Optional<NodesStatus> status() {
         return scaler.planner().status();

@@ -32,6 +32,19 @@ class FreedNodesTest {
     }
 
     @Test
+    void anIdleReplicaThatSharesFreesNoProcessors() {
+        String beside = POOL + DEPLOYMENTS + "\nswell.deployments.b.resources.cpu = 1.75\n";
+
+        assertThat(sentence(of(beside).orElseThrow(), 1, 0)).contains("no node");
+        assertThat(sentence(
+                        of(beside + "swell.deployments.a.autoscaling.share-when-quiet = false")
+                                .orElseThrow(),
+                        1,
+                        0))
+                .contains("about 1.00 nodes");
+    }
+
+    @Test
     void noNodeBelowTheMinimumIsFreed() {
         assertThat(sentence(
                         of(POOL + "swell.node-pools.general.min-nodes = 2\n" + DEPLOYMENTS)

@@ -1,0 +1,46 @@
+package io.swell.controller.nodes;
+
+/**
+ * How many requests of a deployment would run at a time if none had to wait: arrivals per second times the service time. Unlike running
+ * or ongoing requests, it does not depend on how many replicas there were.
+ */
+final class OfferedLoad {
+
+    /** The mean service time is that of about so many latest requests. */
+    private static final double REMEMBERED_REQUESTS = 200;
+
+    /** Counters of a deployment, which never fall, and its requests at replicas now. */
+    record Sample(long arrivals, long ends, long workedMicros, int running) {}
+
+    private Sample before;
+    private double workedSeconds;
+    private double ends;
+    private double concurrency;
+
+    OfferedLoad(Sample first) {
+        this.before = first;
+        this.concurrency = first.running();
+    }
+
+    /**
+     * Returns the load at the end of a window.
+     *
+     * @param patienceSeconds how long work may wait; a shorter burst is spread over that time
+     */
+    double after(double seconds, Sample sample, double patienceSeconds) {
+        long ended = Math.max(0, sample.ends() - before.ends());
+        double kept = Math.exp(-ended / REMEMBERED_REQUESTS);
+        ends = kept * ends + ended;
+        workedSeconds = kept * workedSeconds + Math.max(0, sample.workedMicros() - before.workedMicros()) / 1e6;
+        double rate = Math.max(0, sample.arrivals() - before.arrivals()) / seconds;
+        before = sample;
+        if (ends < Math.max(1, sample.running())) { // most of the time worked belongs to requests that have not ended
+            concurrency = sample.running();
+        } else {
+            double service = workedSeconds / ends;
+            double fading = Math.exp(-seconds / Math.max(service, patienceSeconds));
+            concurrency = fading * concurrency + (1 - fading) * rate * service;
+        }
+        return concurrency;
+    }
+}

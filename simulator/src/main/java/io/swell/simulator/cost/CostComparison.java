@@ -1,0 +1,136 @@
+package io.swell.simulator.cost;
+
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.protocol.NodesStatus.Bill;
+import io.swell.shared.protocol.NodesStatus.Usage;
+import io.swell.simulator.NodeSeries;
+import io.swell.simulator.Outcome;
+import io.swell.simulator.Trace;
+import io.swell.simulator.swell.ClusterOutcome;
+import io.swell.simulator.swell.ClusterSimulation.Load;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.DoubleConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * Swell's cost of a load beside what a user would choose instead, on the same nodes, with the same requests and the same promise.
+ *
+ * @param swell with its controllers, which the others do not need
+ * @param others in the order of {@link FleetCost.Kind}
+ * @param work by deployment, the node-seconds of its requests alone, on replicas that are never idle
+ * @param workOverTime the same for all deployments, in nodes
+ * @param isPriced whether all pools have a price; otherwise node time is compared
+ */
+public record CostComparison(
+        ClusterOutcome outcome,
+        Bill controllers,
+        FleetCost swell,
+        List<FleetCost> others,
+        Map<String, Double> work,
+        List<Double> workOverTime,
+        boolean isPriced) {
+
+    /**
+     * What Swell is compared with.
+     *
+     * @param podStart from the binding of a pod until it is ready; empty for the usual time
+     */
+    public record Choice(boolean fixed, boolean kubernetes, Optional<Duration> podStart) {}
+
+    /** Three, so that one may fail. */
+    public static final int CONTROLLERS = 3;
+
+    /** What each requests in deploy/kubernetes. */
+    private static final ResourceAmounts CONTROLLER =
+            new ResourceAmounts(Map.of("cpu", 0.25, "memory", 512.0 * 1024 * 1024));
+
+    /**
+     * Plays the loads of Swell's outcome with the others.
+     *
+     * @param progress is told the share that is done, up to 1
+     */
+    public static CostComparison of(
+            ClusterOutcome outcome,
+            List<Load> played,
+            List<NodePoolConfig> pools,
+            Choice choice,
+            DoubleConsumer progress) {
+        List<HomedLoad> loads = HomedLoad.of(played, pools);
+        double seconds = outcome.seconds();
+        boolean isPriced = pools.stream().allMatch(pool -> pool.pricePerHour() > 0);
+        List<FleetCost> others = new ArrayList<>();
+        if (choice.fixed()) {
+            others.add(FixedFleet.of(loads, pools, seconds));
+        }
+        if (choice.kubernetes()) {
+            EmulatedKubernetes kubernetes = new EmulatedKubernetes(loads, pools, seconds, choice.podStart());
+            others.add(kubernetes.play(EmulatedKubernetes.USUAL));
+            others.add(kubernetes.tuned(Comparator.comparingDouble(each -> amount(each.bill(), isPriced)), progress));
+        }
+        Bill controllers = Footprint.of(CONTROLLER, pools)
+                .map(each -> Bill.of(
+                        CONTROLLERS * each.share() * seconds, each.pool().pricePerHour()))
+                .orElseGet(
+                        () -> Bill.of(CONTROLLERS * seconds, pools.get(0).pricePerHour())); // a whole node is too small
+        NodeSeries workOverTime = new NodeSeries(seconds);
+        Map<String, Double> work = new TreeMap<>();
+        loads.forEach(each -> work.put(each.name(), addWork(each, workOverTime)));
+        return new CostComparison(
+                outcome,
+                controllers,
+                swell(outcome, played, controllers),
+                others,
+                work,
+                workOverTime.means(),
+                isPriced);
+    }
+
+    private static FleetCost swell(ClusterOutcome outcome, List<Load> loads, Bill controllers) {
+        Map<String, Long> late = outcome.deployments().stream()
+                .collect(Collectors.toMap(Outcome::policy, each -> Math.round(each.violationRate() * each.requests())));
+        Map<String, Lateness> lateness = new TreeMap<>();
+        for (Load load : loads) {
+            String name = load.deployment().id().name();
+            lateness.put(name, Lateness.of(load, late.getOrDefault(name, 0L)));
+        }
+        Bill bill = outcome.pools().values().stream().map(Usage::paid).reduce(controllers, FleetCost::sum);
+        return new FleetCost(
+                FleetCost.Kind.SWELL, "with " + CONTROLLERS + " controllers", bill, lateness, outcome.nodes());
+    }
+
+    private static double addWork(HomedLoad each, NodeSeries series) {
+        Trace trace = each.load().trace();
+        double share = each.footprint().share() / each.load().conditions().slots();
+        for (int i = 0; i < trace.size(); i++) {
+            series.add(trace.arrival(i), trace.arrival(i) + trace.service(i), share);
+        }
+        return share * trace.work();
+    }
+
+    private static double amount(Bill bill, boolean isPriced) {
+        return isPriced ? bill.price() : bill.nodeSeconds();
+    }
+
+    /** The cost by which fleets are compared: the price, or without one the node-seconds. */
+    public double amount(FleetCost fleet) {
+        return amount(fleet.bill(), isPriced);
+    }
+
+    /** The cheapest of the others that keeps the promise for all requests together; empty if none does. */
+    public Optional<FleetCost> bestOther() {
+        return others.stream()
+                .filter(each -> each.total().keepsPromise())
+                .min(Comparator.comparingDouble(this::amount));
+    }
+
+    public Optional<FleetCost> other(FleetCost.Kind kind) {
+        return others.stream().filter(each -> each.kind() == kind).findFirst();
+    }
+}

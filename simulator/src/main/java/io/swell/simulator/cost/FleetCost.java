@@ -1,0 +1,43 @@
+package io.swell.simulator.cost;
+
+import io.swell.shared.protocol.NodesStatus.Bill;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What one way to run a load costs, and how many requests are late with it.
+ *
+ * @param setting what was chosen, in a few words
+ * @param deployments by name
+ * @param nodes over time, in equal steps
+ */
+public record FleetCost(Kind kind, String setting, Bill bill, Map<String, Lateness> deployments, List<Double> nodes) {
+
+    /** The ways to run a load. */
+    public enum Kind {
+        SWELL,
+        FIXED,
+        KUBERNETES_USUAL,
+        KUBERNETES_TUNED
+    }
+
+    /** Of all deployments together. */
+    public Lateness total() {
+        return deployments.values().stream().reduce(Lateness.NONE, Lateness::plus);
+    }
+
+    /** Deployments with more late requests than their {@code slo.violations} allows. */
+    public int brokenPromises() {
+        return (int) deployments.values().stream()
+                .filter(each -> !each.keepsPromise())
+                .count();
+    }
+
+    FleetCost as(Kind other) {
+        return new FleetCost(other, setting, bill, deployments, nodes);
+    }
+
+    static Bill sum(Bill one, Bill other) {
+        return new Bill(one.nodeSeconds() + other.nodeSeconds(), one.price() + other.price());
+    }
+}

@@ -1,0 +1,90 @@
+package io.swell.simulator.cost;
+
+import io.swell.controller.autoscaling.tracking.Proposal;
+import io.swell.controller.autoscaling.tracking.ScalingRules;
+import io.swell.controller.autoscaling.tracking.Tolerance;
+import io.swell.controller.autoscaling.tracking.TrackedScale;
+import io.swell.simulator.Conditions;
+
+/** The HorizontalPodAutoscaler of one deployment, with its default behaviour and a metric that does not lag. */
+final class PodScaling {
+
+    static final int SYNC_SECONDS = 15;
+
+    /** KEDA's {@code cooldownPeriod}. */
+    private static final int COOLDOWN_SECONDS = 300;
+
+    /** What the autoscaler measures. */
+    enum Metric {
+        /** Busy slots, which stand for CPU utilization: waiting requests are not seen. */
+        UTILIZATION("HPA"),
+        /** Waiting and running requests, as KEDA would read them from a gateway. */
+        REQUESTS("KEDA"),
+        /** The same, and an idle deployment has no pod. */
+        REQUESTS_TO_ZERO("KEDA to zero");
+
+        private final String words;
+
+        Metric(String words) {
+            this.words = words;
+        }
+    }
+
+    /** @param percent the target, of a pod's slots */
+    record Setting(Metric metric, int percent) {
+
+        String words() {
+            return metric.words + " at " + percent + " %";
+        }
+    }
+
+    private final Setting setting;
+    private final Conditions bounds;
+    private final SlotQueue queue;
+    private TrackedScale scale;
+    private double measured;
+    private int usedAt;
+
+    PodScaling(Setting setting, Conditions bounds, SlotQueue queue) {
+        this.setting = setting;
+        this.bounds = bounds;
+        this.queue = queue;
+        this.scale = newScale(0, initialPods());
+    }
+
+    int initialPods() {
+        return bounds.bounded(Math.max(1, bounds.warmReplicas()));
+    }
+
+    private TrackedScale newScale(int now, int pods) {
+        TrackedScale seeded = new TrackedScale(
+                ScalingRules.DEFAULT_UP, ScalingRules.DEFAULT_DOWN, bounds.bounded(1), bounds.maxReplicas());
+        seeded.seed(now * 1_000_000L, pods);
+        return seeded;
+    }
+
+    /** Returns how many pods there should be. */
+    int sync(int now, int pods, int ready) {
+        queue.playUntil(now);
+        double integral = queue.busySeconds() + (setting.metric == Metric.UTILIZATION ? 0 : queue.waitingSeconds());
+        double mean = Math.max(0, integral - measured) / SYNC_SECONDS;
+        measured = integral;
+        usedAt = mean > 1e-6 ? now : usedAt; // above the rounding errors of the integrals
+        // A minimum above one is there for availability, which the comparison must not give up.
+        if (setting.metric == Metric.REQUESTS_TO_ZERO
+                && bounds.minReplicas() <= 1
+                && now - usedAt >= COOLDOWN_SECONDS) {
+            return 0;
+        }
+        int current = Math.max(1, pods);
+        if (pods == 0) {
+            scale = newScale(now, current);
+        }
+        double target = setting.percent / 100.0 * bounds.slots();
+        int counted = Math.max(1, ready);
+        int proposed = setting.metric == Metric.UTILIZATION
+                ? Proposal.perReplica(mean / counted / target, counted, current - counted, current, Tolerance.DEFAULT)
+                : Proposal.averageValue(mean, target, current, Tolerance.DEFAULT);
+        return scale.decide(now * 1_000_000L, current, bounds.bounded(Math.max(1, proposed)));
+    }
+}

@@ -1,0 +1,102 @@
+package io.swell.simulator.cost;
+
+import io.swell.simulator.cost.KarpenterPool.Pod;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The pods of one Kubernetes Deployment, and the requests that they serve. */
+final class PodSet {
+
+    private final HomedLoad load;
+    private final KarpenterPool pool;
+    private final int startSeconds;
+    private final SlotQueue queue;
+    private final PodScaling scaling;
+    /** Oldest first. */
+    private final List<Pod> pods = new ArrayList<>();
+
+    private int ready;
+
+    PodSet(HomedLoad load, KarpenterPool pool, PodScaling.Setting setting, int startSeconds) {
+        this.load = load;
+        this.pool = pool;
+        this.startSeconds = startSeconds;
+        this.queue = load.newQueue();
+        this.scaling = new PodScaling(setting, load.load().conditions(), queue);
+        resize(scaling.initialPods(), 0);
+    }
+
+    Footprint footprint() {
+        return load.footprint();
+    }
+
+    /** From the binding of a pod until it is ready. */
+    int startSeconds() {
+        return startSeconds;
+    }
+
+    void sync(int now) {
+        resize(scaling.sync(now, pods.size(), ready), now);
+    }
+
+    private void resize(int wanted, int now) {
+        while (pods.size() < wanted) {
+            Pod pod = new Pod(this);
+            pods.add(pod);
+            pool.create(pod);
+        }
+        while (pods.size() > wanted) {
+            delete(victim(), now);
+        }
+    }
+
+    /** As a ReplicaSet chooses: pending, then not ready, then from the node with most pods of the set, then the newest. */
+    private Pod victim() {
+        Pod victim = pods.get(0);
+        int highest = -1;
+        for (Pod pod : pods) {
+            int rank = 0;
+            if (pod.machine == null) {
+                rank = Integer.MAX_VALUE;
+            } else if (!pod.isReady) {
+                rank = Integer.MAX_VALUE - 1;
+            } else {
+                for (Pod neighbour : pod.machine.pods) {
+                    rank += neighbour.owner == this ? 1 : 0;
+                }
+            }
+            if (rank >= highest) {
+                highest = rank;
+                victim = pod;
+            }
+        }
+        return victim;
+    }
+
+    private void delete(Pod pod, int now) {
+        pods.remove(pod);
+        pool.delete(pod);
+        if (pod.isReady) {
+            queue.resize(load.slots(--ready), now);
+        }
+    }
+
+    void started(Pod pod, int now) {
+        pod.isReady = true;
+        queue.resize(load.slots(++ready), now);
+    }
+
+    /** Replaces the pod, unless a disruption budget of {@code maxUnavailable: 1} forbids it. */
+    void evict(Pod pod, int now) {
+        if (ready == pods.size()) {
+            delete(pod, now);
+            resize(pods.size() + 1, now);
+        }
+    }
+
+    /** Ends the run, once the last request has arrived. */
+    Lateness finish(double seconds) {
+        queue.playUntil(seconds + load.load().conditions().sloSeconds() + 1);
+        return Lateness.of(load.load(), queue.late());
+    }
+}
