@@ -59,6 +59,7 @@
     <kafka.version>4.1.1</kafka.version>
     <!-- swell-http also runs with 4.2, as Spring Boot 4 has it. -->
     <netty.version>4.1.138.Final</netty.version>
+    <reactor.version>3.7.19</reactor.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -110,6 +111,11 @@
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-sdk-testing</artifactId>
         <version>${opentelemetry.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -62,6 +62,25 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.reactivestreams</groupId>
+      <artifactId>reactive-streams-tck-flow</artifactId>
+      <version>1.0.4</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- JUnit runs the kit's tests, which need only TestNG's annotations and assertions. -->
+        <exclusion><groupId>com.beust</groupId><artifactId>jcommander</artifactId></exclusion>
+        <exclusion><groupId>com.google.inject</groupId><artifactId>guice</artifactId></exclusion>
+        <exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion>
+        <exclusion><groupId>org.apache.ant</groupId><artifactId>ant</artifactId></exclusion>
+        <exclusion><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

@@ -1,7 +1,10 @@
 package io.swell;
 
 import io.swell.handle.CallOptions;
+import io.swell.replica.streams.StreamLoop;
 import io.swell.service.client.ServiceClient;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
 
 /** What a client from {@link Swell#client} can do besides the methods of its interface. */
 public final class Clients {
@@ -21,6 +24,20 @@ public final class Clients {
     @SuppressWarnings("unchecked") // both proxies have the same interface
     public static <S> S withOptions(S client, CallOptions options) {
         return (S) ServiceClient.behind(client).with(options).newProxy();
+    }
+
+    /**
+     * Subscribes to a publisher, such as that of a client or a handle, so that this thread can read it in a loop. Closing the stream
+     * cancels the subscription. A checked exception arrives as the cause of a {@link java.util.concurrent.CompletionException}.
+     *
+     * <pre>{@code
+     * try (Stream<Token> tokens = Clients.read(writer.stream(prompt))) {
+     *     tokens.forEach(System.out::print);
+     * }
+     * }</pre>
+     */
+    public static <T> Stream<T> read(Flow.Publisher<? extends T> publisher) {
+        return StreamLoop.read(publisher);
     }
 
     /**

@@ -11,7 +11,6 @@ import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.StreamCall;
-import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +54,7 @@ public final class JsonClient implements AutoCloseable {
         }
     }
 
-    /** Ends a stream whose publisher has failed with an exception that its method declares. */
+    /** Ends a stream whose publisher has failed with an exception that is an answer. */
     public static final class ThrewInStream extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -64,7 +63,7 @@ public final class JsonClient implements AutoCloseable {
 
         private ThrewInStream(JsonCall.Reply reply) {
             super(reply.thrown() + ": " + reply.refusal(), null, false, false);
-            this.threw = new Threw(reply.thrown(), reply.refusal(), reply.json());
+            this.threw = threwIn(reply);
         }
 
         public Threw threw() {
@@ -73,12 +72,19 @@ public final class JsonClient implements AutoCloseable {
     }
 
     /**
-     * The method threw an exception of the application that it declares.
+     * The method threw an exception that is an answer: one of the application that it declares, or one that is {@code Expected}.
      *
      * @param type simple name of the declared class
      * @param fields a JSON object with the fields of that class
+     * @param status of HTTP, from 400 to 499
      */
-    public record Threw(String type, String message, String fields) implements Reply {}
+    public record Threw(String type, String message, String fields, int status) implements Reply {
+
+        /** With the status 422. */
+        public Threw(String type, String message, String fields) {
+            this(type, message, fields, JsonCall.Reply.DEFAULT_STATUS);
+        }
+    }
 
     /** The JSON does not fit the declared types; the method has not run. The reason is one line that names the place. */
     public record Refused(String why) implements Reply {}
@@ -122,18 +128,18 @@ public final class JsonClient implements AutoCloseable {
         var unused = call.whenComplete((response, failure) -> {
             if (failure != null) {
                 reply.completeExceptionally(failure);
-            } else if (!reply.complete(reply(response, options, method))) {
-                StreamReader.discard(response, system);
+            } else if (!reply.complete(reply(call, response, method))) {
+                handle.discard(call);
             }
         });
         var unusedToo = reply.whenComplete((answer, failure) -> call.cancel(false));
         return reply;
     }
 
-    private Reply reply(Object response, CallOptions options, String method) {
+    private Reply reply(CompletableFuture<Object> call, Object response, String method) {
         if (response instanceof StreamCall.Opened opened) {
             routes.learn(method, opened.routing());
-            return new Streaming(new JsonStream(handle, system, opened, options, ThrewInStream::new));
+            return new Streaming(new JsonStream(handle, system, call, ThrewInStream::new));
         }
         if (!(response instanceof JsonCall.Reply reply)) {
             return new Refused("the deployment does not answer in JSON");
@@ -142,11 +148,16 @@ public final class JsonClient implements AutoCloseable {
             routes.learn(method, reply.routing());
         }
         if (!reply.thrown().isEmpty()) {
-            return new Threw(reply.thrown(), reply.refusal(), reply.json());
+            return threwIn(reply);
         } else if (reply.isUnknownMethod()) {
             return new UnknownMethod(reply.refusal());
         }
         return reply.refusal().isEmpty() ? new Returned(reply.json()) : new Refused(reply.refusal());
+    }
+
+    private static Threw threwIn(JsonCall.Reply reply) {
+        int status = reply.status() == 0 ? JsonCall.Reply.DEFAULT_STATUS : reply.status();
+        return new Threw(reply.thrown(), reply.refusal(), reply.json(), status);
     }
 
     /**

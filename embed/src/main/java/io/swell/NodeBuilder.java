@@ -4,11 +4,13 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.swell.handle.CallInterceptor;
 import io.swell.node.Joining;
 import io.swell.node.NodeMain;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.RequestInterceptor;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
 import io.swell.service.running.ServiceFormat;
@@ -18,12 +20,14 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
+import io.swell.shared.trace.Interceptors;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,6 +60,8 @@ public final class NodeBuilder {
     private final Config config;
     private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> handlers = new LinkedHashMap<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
+    private final List<CallInterceptor> callInterceptors = new ArrayList<>();
+    private final List<RequestInterceptor> requestInterceptors = new ArrayList<>();
     private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
@@ -107,7 +113,11 @@ public final class NodeBuilder {
         if (handlers.putIfAbsent(new DeploymentId(deployment), factory) != null) {
             throw new IllegalArgumentException("a handler for " + deployment + " has already been given");
         }
-        if (handlers.size() == 1) {
+        return awaitingStart();
+    }
+
+    private NodeBuilder awaitingStart() {
+        if (handlers.size() + callInterceptors.size() + requestInterceptors.size() == 1) {
             given.ifPresent(this::awaitStart);
         }
         return this;
@@ -124,6 +134,18 @@ public final class NodeBuilder {
             LOG.warn(
                     "start() was not called, so this node runs no replicas: end Swell.node(system).handler(…) with .start()");
         }
+    }
+
+    /** Adds an interceptor for all calls that this process makes. Interceptors run in the order in which they were added. */
+    public NodeBuilder interceptCalls(CallInterceptor interceptor) {
+        callInterceptors.add(Objects.requireNonNull(interceptor, "an interceptor must not be null"));
+        return awaitingStart();
+    }
+
+    /** Adds an interceptor for all requests that replicas in this process run. Interceptors run in the order in which they were added. */
+    public NodeBuilder interceptRequests(RequestInterceptor interceptor) {
+        requestInterceptors.add(Objects.requireNonNull(interceptor, "an interceptor must not be null"));
+        return awaitingStart();
     }
 
     /**
@@ -200,6 +222,8 @@ public final class NodeBuilder {
                 ServiceFormat.requireSendable(service.description(), system);
             }
         }
+        Interceptors.get(system).set(CallInterceptor.class, callInterceptors);
+        Interceptors.get(system).set(RequestInterceptor.class, requestInterceptors);
         Swell swell = Swell.start(system, registered -> {
             factories.forEach(registered::register);
             registerMetrics(system);

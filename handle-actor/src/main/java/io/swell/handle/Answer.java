@@ -9,16 +9,33 @@ import org.jspecify.annotations.Nullable;
 /** The future of one call. If the caller completes it itself, it no longer waits for the answer. */
 final class Answer<T> extends CompletableFuture<T> {
 
+    private final String requestId;
     private volatile boolean arrived;
+    private volatile @Nullable InterceptedCall intercepted;
 
     /** @param givenUp runs at most once, when the caller completes the future before an answer has arrived */
-    Answer(Runnable givenUp) {
+    Answer(String requestId, Runnable givenUp) {
+        this.requestId = requestId;
         CompletionStage<T> completed = this;
         completed.whenComplete((response, error) -> {
             if (!arrived) {
                 givenUp.run();
             }
         });
+    }
+
+    String requestId() {
+        return requestId;
+    }
+
+    void belongsTo(InterceptedCall call) {
+        intercepted = call;
+    }
+
+    /** Null if the process has no interceptor. */
+    @Nullable
+    InterceptedCall intercepted() {
+        return intercepted;
     }
 
     /** Completes with what this supplies or throws. Returns a response that the caller no longer takes. */

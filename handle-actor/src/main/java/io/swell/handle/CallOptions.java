@@ -1,6 +1,8 @@
 package io.swell.handle;
 
+import io.swell.shared.trace.Baggage;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallOptions {
 
-    private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null, null);
+    private static final CallOptions DEFAULTS = new CallOptions(false, false, null, null, null, null, Map.of());
 
     final boolean isIdempotent;
     final boolean isDetached;
@@ -21,6 +23,7 @@ public final class CallOptions {
     final @Nullable Duration timeout;
     final @Nullable String requestId;
     final @Nullable String key;
+    final Map<String, String> baggage;
 
     private CallOptions(
             boolean isIdempotent,
@@ -28,13 +31,15 @@ public final class CallOptions {
             @Nullable Priority priority,
             @Nullable Duration timeout,
             @Nullable String requestId,
-            @Nullable String key) {
+            @Nullable String key,
+            Map<String, String> baggage) {
         this.isIdempotent = isIdempotent;
         this.isDetached = isDetached;
         this.priority = priority;
         this.timeout = timeout;
         this.requestId = requestId;
         this.key = key;
+        this.baggage = baggage;
     }
 
     /** The options of {@code call(request)}. */
@@ -64,12 +69,12 @@ public final class CallOptions {
 
     /** The request may run more than once, so it is retried and hedged as if the deployment were {@code idempotent}. */
     public CallOptions asIdempotent() {
-        return new CallOptions(true, isDetached, priority, timeout, requestId, key);
+        return new CallOptions(true, isDetached, priority, timeout, requestId, key, baggage);
     }
 
     /** For a handler's call that must outlive its request: it inherits neither deadline, cancellation nor priority. */
     public CallOptions asDetached() {
-        return new CallOptions(isIdempotent, true, priority, timeout, requestId, key);
+        return new CallOptions(isIdempotent, true, priority, timeout, requestId, key, baggage);
     }
 
     /** Replaces the priority of the request that the handler works on, or else {@link Priority#NORMAL}. */
@@ -80,7 +85,8 @@ public final class CallOptions {
                 Objects.requireNonNull(other, "priority must not be null"),
                 timeout,
                 requestId,
-                key);
+                key,
+                baggage);
     }
 
     /** Replaces {@code request-timeout}, for all attempts together. Positive; at most 30 days. */
@@ -91,7 +97,8 @@ public final class CallOptions {
                 priority,
                 Objects.requireNonNull(other, "timeout must not be null"),
                 requestId,
-                key);
+                key,
+                baggage);
     }
 
     /** Names the request in failures and for the handler: 1 to 128 visible ASCII characters without spaces. */
@@ -102,7 +109,8 @@ public final class CallOptions {
                 priority,
                 timeout,
                 Objects.requireNonNull(other, "requestId must not be null"),
-                key);
+                key,
+                baggage);
     }
 
     /** Whether {@link #withKey} was called. */
@@ -118,6 +126,19 @@ public final class CallOptions {
                 priority,
                 timeout,
                 requestId,
-                Objects.requireNonNull(other, "key must not be null"));
+                Objects.requireNonNull(other, "key must not be null"),
+                baggage);
+    }
+
+    /**
+     * Adds a text that the replica finds in {@code RequestContext.baggage()}, and passes on to its own calls. It replaces an inherited
+     * one with the same key. A call has at most 64 entries, with 8,192 bytes of UTF-8 in all.
+     *
+     * @param name 1 to 64 ASCII letters, digits, dots, hyphens or underscores
+     * @throws IllegalArgumentException if a rule is broken
+     */
+    public CallOptions withBaggage(String name, String value) {
+        return new CallOptions(
+                isIdempotent, isDetached, priority, timeout, requestId, key, Baggage.with(baggage, name, value));
     }
 }

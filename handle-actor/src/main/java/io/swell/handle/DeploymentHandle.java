@@ -11,8 +11,10 @@ import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.MethodCall;
 import io.swell.shared.protocol.service.StreamCall;
+import io.swell.shared.trace.Baggage;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.Interceptors;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import io.swell.shared.transport.StreamReader;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     private final ActorSystem<?> system;
     private final Class<Res> responseType;
     private final Duration defaultTimeout;
+    private final List<CallInterceptor> interceptors;
 
     /**
      * A handle.
@@ -105,6 +109,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         this.responseType = boxed(responseType);
         PayloadFormat.get(system).declare(responseType);
         this.defaultTimeout = checked(defaultTimeout);
+        this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
 
     public DeploymentId deployment() {
@@ -141,7 +146,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     }
 
     /**
-     * Calls a handler that answers with a {@code Flow.Publisher} or a {@code Source} of this handle's responses. Each subscriber
+     * Calls a handler that answers with a {@code Stream}, a publisher or a {@code Source} of this handle's responses. Each subscriber
      * makes a call of its own, which keeps its slot until the stream ends. Timeout and retries apply until the handler has
      * answered. Errors are {@link RequestFailure}s. Subscribers run on the system's default dispatcher.
      */
@@ -172,33 +177,58 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @hidden
      */
     public <T> Flow.Publisher<T> stream(CallOptions options, Object request, StreamFormat.Content<T> content) {
-        Duration timeout = checked(timeoutOf(options));
+        Supplier<CompletableFuture<Object>> calls = prepare(options, request);
         return subscriber -> {
             Objects.requireNonNull(subscriber, "a subscriber must not be null");
-            CallContext context = contextOf(options);
-            StreamReader.start(
-                    system,
-                    call(request, timeout, context, options, Object.class).toCompletableFuture(),
-                    new StreamFormat<>(deployment, context.requestId(), content),
-                    subscriber);
+            read(calls.get(), content, subscriber);
         };
     }
 
     /**
-     * Reads the stream that a call with these options has opened.
+     * A call that is made later, each time it is asked for. Its context and its interceptors are those of this thread, since libraries
+     * subscribe on threads of their own.
+     *
+     * @hidden
+     */
+    public Supplier<CompletableFuture<Object>> prepare(CallOptions options, Object request) {
+        Duration timeout = checked(timeoutOf(options));
+        ParentRequest parent = ParentRequest.current();
+        Function<CallContext, CompletableFuture<Object>> sender =
+                context -> send(request, timeout, context, options, Object.class, ParentRequest.currentOr(parent));
+        CallContext context = contextOf(options);
+        if (interceptors.isEmpty()) {
+            return () -> sender.apply(context);
+        }
+        InterceptedCall call = intercept(request, context);
+        return () -> call.send(sender);
+    }
+
+    /**
+     * Reads the stream that a call of this handle opens.
      *
      * @hidden
      */
     public <T> void read(
-            StreamCall.Opened stream,
-            CallOptions options,
-            StreamFormat.Content<T> content,
-            Flow.Subscriber<? super T> subscriber) {
-        StreamReader.start(
-                system,
-                CompletableFuture.completedFuture(stream),
-                new StreamFormat<>(deployment, Objects.requireNonNullElse(options.requestId, ""), content),
-                subscriber);
+            CompletableFuture<?> call, StreamFormat.Content<T> content, Flow.Subscriber<? super T> subscriber) {
+        StreamFormat<T> format = call instanceof Answer<?> answer
+                ? new StreamFormat<>(deployment, answer.requestId(), content, answer.intercepted())
+                : new StreamFormat<>(deployment, "", content, null);
+        StreamReader.start(system, call, format, subscriber);
+    }
+
+    /**
+     * Cancels a call of this handle, or the stream that it has opened and that has no reader.
+     *
+     * @hidden
+     */
+    public void discard(CompletableFuture<?> call) {
+        if (!call.cancel(false) && !call.isCompletedExceptionally() && call.join() instanceof StreamCall.Opened) {
+            StreamReader.discard(call.join(), system);
+            InterceptedCall intercepted = call instanceof Answer<?> answer ? answer.intercepted() : null;
+            if (intercepted != null) {
+                intercepted.endStream(false);
+            }
+        }
     }
 
     private Duration timeoutOf(CallOptions options) {
@@ -206,15 +236,37 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     }
 
     private static CallContext contextOf(CallOptions options) {
-        return options.requestId == null ? CallContext.ofCall() : CallContext.ofCall(options.requestId);
+        CallContext context = options.requestId == null ? CallContext.ofCall() : CallContext.ofCall(options.requestId);
+        return options.baggage.isEmpty()
+                ? context
+                : context.withBaggage(Baggage.merged(context.baggage(), options.baggage));
     }
 
     private <T> CompletionStage<T> call(
             Object request, Duration timeout, CallContext context, CallOptions options, Class<T> expected) {
         Objects.requireNonNull(request, "a request must not be null");
-        ParentRequest parent = options.isDetached ? null : ParentRequest.current();
-        Duration wait =
-                parent == null ? checked(timeout) : Collections.min(List.of(checked(timeout), parent.remaining()));
+        Duration longest = checked(timeout);
+        ParentRequest parent = ParentRequest.current();
+        return interceptors.isEmpty()
+                ? send(request, longest, context, options, expected, parent)
+                : intercept(request, context)
+                        .send(changed -> send(request, longest, changed, options, expected, parent));
+    }
+
+    private InterceptedCall intercept(Object request, CallContext context) {
+        return InterceptedCall.run(interceptors, deployment, context.withMethod(MethodCall.methodOf(request)));
+    }
+
+    /** @param madeFor the request whose user code makes the call */
+    private <T> CompletableFuture<T> send(
+            Object request,
+            Duration timeout,
+            CallContext context,
+            CallOptions options,
+            Class<T> expected,
+            @Nullable ParentRequest madeFor) {
+        ParentRequest parent = options.isDetached ? null : madeFor;
+        Duration wait = parent == null ? timeout : Collections.min(List.of(timeout, parent.remaining()));
         if (closed) {
             return failed(new RequestOutcome.NotRunning(deployment, "its handle was closed"), context);
         }
@@ -240,7 +292,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                 wait.plus(ASK_MARGIN),
                 system.scheduler());
         Runnable cancel = () -> handle.tell(new HandleCommand.Cancel(ticket));
-        Answer<T> answer = new Answer<>(cancel);
+        Answer<T> answer = new Answer<>(context.requestId(), cancel);
         if (parent != null) {
             parent.adopt(answer, cancel);
         }
@@ -252,7 +304,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         return answer;
     }
 
-    private <T> CompletionStage<T> failed(RequestOutcome.Failure why, CallContext context) {
+    private <T> CompletableFuture<T> failed(RequestOutcome.Failure why, CallContext context) {
         return CompletableFuture.failedFuture(new RequestFailure(why, context.requestId()));
     }
 

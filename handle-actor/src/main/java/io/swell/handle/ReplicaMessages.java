@@ -18,6 +18,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.trace.Baggage;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Unsent;
 import java.io.NotSerializableException;
@@ -59,25 +60,27 @@ final class ReplicaMessages implements ReplicaSender {
         }
         try {
             Payload payload = Payload.of(call.content());
+            int bytes = 0;
             if (replica.path().address().hasLocalScope()) {
                 payload = format.local(call.content());
             } else {
                 payload = payload.encode(serialization);
-                Optional<String> tooLarge = channel.whyTooLarge("request", payload);
+                bytes = payload.encodedSize() + Baggage.bytesOf(call.context().baggage());
+                Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {
                     HandleLog.unsendable(id, tooLarge.get());
                     return Optional.of(
                             new HandlerFailed(id.deployment(), HandlerFailed.REQUEST_TOO_LARGE, tooLarge.get()));
                 }
-                attempt.encodedAs(payload.encodedSize());
-                if (!channel.takes(payload.encodedSize(), replica)) {
+                attempt.encodedAs(bytes);
+                if (!channel.takes(bytes, replica)) {
                     return noRoom();
                 }
             }
             Payload content = payload;
             long requestId = attempt.id();
             Unsent unsent = channel.send(
-                    payload,
+                    bytes,
                     () -> new Execute(
                             requestId,
                             content,

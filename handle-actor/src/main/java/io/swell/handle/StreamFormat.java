@@ -12,9 +12,8 @@ import io.swell.shared.transport.StreamReader;
 import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the stream of a call fail as the call would. */
-public record StreamFormat<T>(DeploymentId deployment, String requestId, Content<T> content)
-        implements StreamReader.Format<T> {
+/** Lets the stream of a call fail as the call would, and tells interceptors how it has ended. */
+public final class StreamFormat<T> implements StreamReader.Format<T> {
 
     /** What differs between the streams of handlers and those of services. */
     public interface Content<T> {
@@ -22,6 +21,18 @@ public record StreamFormat<T>(DeploymentId deployment, String requestId, Content
 
         /** The error for a failure, or else for a response that is no part of a stream. */
         Throwable error(@Nullable Object response, @Nullable Throwable failure);
+    }
+
+    private final DeploymentId deployment;
+    private final String requestId;
+    private final Content<T> content;
+    private final @Nullable InterceptedCall intercepted;
+
+    StreamFormat(DeploymentId deployment, String requestId, Content<T> content, @Nullable InterceptedCall intercepted) {
+        this.deployment = deployment;
+        this.requestId = requestId;
+        this.content = content;
+        this.intercepted = intercepted;
     }
 
     @Override
@@ -36,16 +47,27 @@ public record StreamFormat<T>(DeploymentId deployment, String requestId, Content
                 failure.errorType(),
                 failure.message(),
                 failure.thrown().map(Thrown::standIn));
-        return content.error(null, new RequestFailure(why, requestId));
+        return instead(null, new RequestFailure(why, requestId));
     }
 
     @Override
     public Throwable lost(Opened stream) {
-        return new RequestFailure(new ReplicaDied(new ReplicaId(deployment, stream.replica())), requestId);
+        return instead(
+                null, new RequestFailure(new ReplicaDied(new ReplicaId(deployment, stream.replica())), requestId));
     }
 
     @Override
     public Throwable instead(@Nullable Object response, @Nullable Throwable failure) {
+        if (intercepted != null) {
+            intercepted.end(failure);
+        }
         return content.error(response, failure);
+    }
+
+    @Override
+    public void ended(boolean isComplete) {
+        if (intercepted != null) {
+            intercepted.endStream(isComplete);
+        }
     }
 }

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.swell.service.Expected;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -26,6 +27,7 @@ import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -208,6 +210,11 @@ public interface Zoo {
 
     default void enter(boolean isLate) throws Refusal {
         throw isLate ? new Closed() : new Full();
+    }
+
+    @Expected(type = NoSuchElementException.class, status = 404)
+    default void visit(String animal) {
+        throw new NoSuchElementException("no " + animal);
     }
 
     default void sweep() {}

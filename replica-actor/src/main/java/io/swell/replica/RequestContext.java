@@ -3,6 +3,7 @@ package io.swell.replica;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.trace.ParentRequest;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Information for user code about a request. Thread-safe. */
 public interface RequestContext {
 
-    /** The request that this thread works on: in a method of a service, in {@code handle}, in a job, or {@link #within}. */
+    /** The request that this thread works on: in a method of a service, in {@code handle}, in the code of their streams, in a job, or {@link #within}. */
     static Optional<RequestContext> current() {
         return ParentRequest.current() instanceof RequestContext request ? Optional.of(request) : Optional.empty();
     }
@@ -22,16 +23,21 @@ public interface RequestContext {
         return "";
     }
 
+    /** The texts that the caller and its interceptors have added, immutable. Calls that are made for this request have them too. */
+    default Map<String, String> baggage() {
+        return Map.of();
+    }
+
     /**
      * Runs work of this request on another thread than that of {@code handle}, as in {@code thenCompose}: its calls of other
-     * deployments keep the request's id, trace, deadline and priority, and are cancelled with it.
+     * deployments keep the request's id, baggage, trace, deadline and priority, and are cancelled with it.
      * Calls made by {@code handle} itself do so anyway.
      */
     default <T extends @Nullable Object> T within(Supplier<T> work) {
         return work.get();
     }
 
-    /** Time until the caller's timeout; zero afterwards. */
+    /** Time until the caller's timeout; zero afterwards. Years while its stream is written, which has no timeout. */
     Duration remaining();
 
     /**

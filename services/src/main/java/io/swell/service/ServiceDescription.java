@@ -119,6 +119,7 @@ public final class ServiceDescription<S> {
         } else if (method.method().getTypeParameters().length > 0) {
             problems.add(method + " has a type variable, whose class the other process cannot know");
         } else {
+            method.exceptionRules().problems().forEach(problem -> problems.add(method + ": " + problem));
             methods.put(method.name(), method);
         }
     }

@@ -11,7 +11,7 @@ import io.swell.replica.ReplicaContext;
  * }</pre>
  *
  * <p>The object must be thread-safe. Methods that return a plain value may block, and up to {@code max-ongoing-requests} of them run
- * at once. Methods that return a {@code CompletionStage} run on the replica's thread, and should not block.
+ * at once. Methods that return a {@code CompletionStage} or a {@code Mono} run on the replica's thread, and should not block.
  *
  * @param <S> the service's interface
  */

@@ -1,6 +1,7 @@
 package io.swell.service;
 
-import akka.stream.javadsl.Source;
+import io.swell.service.returns.ReturnAdapter;
+import io.swell.service.running.ExceptionRules;
 import io.swell.shared.protocol.payload.GenericTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -9,23 +10,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A method that callers can call. In its types, variables are replaced by what the service's interface binds them to. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class ServiceMethod {
 
     /** How a method answers. */
     public enum Kind {
         /** With a plain value or {@code void}. The caller's thread waits. */
         BLOCKING,
-        /** With a {@code CompletionStage} or {@code CompletableFuture}. */
+        /** With a {@code CompletionStage}, a {@code CompletableFuture} or a {@code Mono}. */
         ASYNC,
-        /** With a {@code Flow.Publisher} or a {@code Source}. */
+        /** With a {@code Stream}, a publisher, a {@code Source} or a {@code Flux}. */
         STREAM
     }
 
@@ -37,12 +35,9 @@ public final class ServiceMethod {
      */
     public record Parameter(String name, Type type, boolean isOptional) {}
 
-    /** They would make every defect an expected answer. */
-    private static final Set<Class<?>> TOO_GENERAL =
-            Set.of(Throwable.class, Exception.class, RuntimeException.class, Error.class);
-
     private final Method method;
-    private final Kind kind;
+    private final ReturnAdapter returns;
+    private final ExceptionRules exceptions;
     private final List<Parameter> parameters;
     private final Type resultType;
     private final boolean isIdempotent;
@@ -52,23 +47,17 @@ public final class ServiceMethod {
         GenericTypes types = GenericTypes.of(service);
         Type returned = types.resolve(method.getGenericReturnType());
         this.method = method;
-        this.kind = kindOf(GenericTypes.rawClass(returned));
+        this.returns = ReturnAdapter.of(GenericTypes.rawClass(returned));
+        this.exceptions = new ExceptionRules(service, method);
         this.parameters = Arrays.stream(method.getParameters())
                 .map(it -> new Parameter(it.getName(), types.resolve(it.getParameterizedType()), isOptional(it)))
                 .toList();
-        this.resultType = kind == Kind.BLOCKING ? returned : contentOf(returned);
+        this.resultType = kind() == Kind.BLOCKING ? returned : contentOf(returned);
         this.key = IntStream.range(0, parameters.size())
                 .filter(place -> method.getParameters()[place].isAnnotationPresent(Key.class))
                 .findFirst();
         this.isIdempotent = Stream.of(method, method.getDeclaringClass(), service)
                 .anyMatch(it -> it.isAnnotationPresent(Idempotent.class));
-    }
-
-    private static Kind kindOf(Class<?> returned) {
-        if (returned == CompletionStage.class || returned == CompletableFuture.class) {
-            return Kind.ASYNC;
-        }
-        return returned == Flow.Publisher.class || returned == Source.class ? Kind.STREAM : Kind.BLOCKING;
     }
 
     private static Type contentOf(Type returned) {
@@ -95,7 +84,25 @@ public final class ServiceMethod {
     }
 
     public Kind kind() {
-        return kind;
+        return returns.kind();
+    }
+
+    /**
+     * How its return type is called and answered.
+     *
+     * @hidden
+     */
+    public ReturnAdapter returns() {
+        return returns;
+    }
+
+    /**
+     * Which of its exceptions are answers.
+     *
+     * @hidden
+     */
+    public ExceptionRules exceptionRules() {
+        return exceptions;
     }
 
     public List<Parameter> parameters() {
@@ -107,11 +114,12 @@ public final class ServiceMethod {
         return resultType == void.class ? Void.class : resultType;
     }
 
-    /** The exceptions that reach callers as themselves: all after {@code throws}, except general ones such as {@code Exception}. */
+    /**
+     * The exceptions that reach callers as themselves: all after {@code throws}, except general ones such as {@code Exception}, and
+     * those that it or its interface names as {@link Expected}.
+     */
     public List<Class<?>> exceptions() {
-        return Arrays.stream(method.getExceptionTypes())
-                .filter(type -> !TOO_GENERAL.contains(type))
-                .toList();
+        return exceptions.declared();
     }
 
     /** The index of the parameter that is its {@link Key}. */

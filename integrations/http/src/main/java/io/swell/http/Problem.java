@@ -51,9 +51,9 @@ final class Problem extends RuntimeException {
         return new Problem(status, detail, false);
     }
 
-    /** An exception that the method declares. */
+    /** An exception that is an answer. */
     static Problem of(JsonClient.Threw threw) {
-        Problem problem = failure(422, threw.message());
+        Problem problem = failure(threw.status(), threw.message());
         problem.threw = threw;
         return problem;
     }

@@ -156,6 +156,17 @@ class OpenApiTest {
     }
 
     @Test
+    void anExpectedExceptionHasItsStatus() throws IOException {
+        String problem =
+                node.post("/zoo/visit", "\"dodo\"").isProblem(404, "no dodo").body();
+
+        assertThat(problem).contains("\"exception\":\"NoSuchElementException\"");
+        JsonNode declared = response("/zoo/visit", 404, PROBLEM).at("/schema/anyOf/0");
+        assertThat(declared.path("$ref").asText()).endsWith("NoSuchElementExceptionProblem");
+        assertThat(errors(declared, problem)).isEmpty();
+    }
+
+    @Test
     void aStreamNamesTheSchemaOfItsElements() throws IOException {
         Client.Response stream = node.post("/zoo/parade", "");
         JsonNode schema =

@@ -1,18 +1,16 @@
 package io.swell.replica.factory;
 
-import akka.stream.javadsl.Source;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
+import io.swell.replica.streams.StreamTypes;
 import io.swell.shared.json.JsonSchemas;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.service.JsonDescription;
-import io.swell.shared.transport.OutgoingStream;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Flow;
 
 /** The types of a handler's requests and responses, by which calls in JSON are converted. */
 public record HandlerTypes(Type request, Type response) {
@@ -29,14 +27,12 @@ public record HandlerTypes(Type request, Type response) {
 
     /** Whether the handler declares that it answers with a stream. */
     public boolean isStream() {
-        return OutgoingStream.isStream(GenericTypes.rawClass(response));
+        return StreamTypes.isStream(GenericTypes.rawClass(response));
     }
 
     /** The type of the response, or of its elements if it is a stream. */
     public Type result() {
-        Class<?> stream =
-                Source.class.isAssignableFrom(GenericTypes.rawClass(response)) ? Source.class : Flow.Publisher.class;
-        return isStream() ? GenericTypes.of(response).resolve(stream.getTypeParameters()[0]) : response;
+        return StreamTypes.elementsOf(response);
     }
 
     public JsonDescription describe(PayloadJson json) {

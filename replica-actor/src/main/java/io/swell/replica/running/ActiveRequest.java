@@ -1,11 +1,15 @@
 package io.swell.replica.running;
 
+import io.swell.replica.RequestInterceptor;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A request that user code has not answered yet, or whose response still streams. */
 final class ActiveRequest extends WorkContext {
@@ -15,6 +19,7 @@ final class ActiveRequest extends WorkContext {
     private final Execute execute;
     private final CallGraph graph;
     private final LongSupplier nanoTime;
+    private @Nullable InterceptedRequest intercepted;
 
     /** @param arrivedNanos when it reached the replica's mailbox */
     ActiveRequest(Execute execute, ReplicaId replica, CallGraph graph, LongSupplier nanoTime, long arrivedNanos) {
@@ -26,6 +31,29 @@ final class ActiveRequest extends WorkContext {
 
     Execute execute() {
         return execute;
+    }
+
+    /** To be called before user code runs. */
+    void interceptWith(List<RequestInterceptor> interceptors) {
+        intercepted = new InterceptedRequest(interceptors, this);
+    }
+
+    @Nullable
+    InterceptedRequest intercepted() {
+        return intercepted;
+    }
+
+    @Override
+    <T extends @Nullable Object> Callable<T> inScopes(Callable<T> work) {
+        InterceptedRequest scopes = intercepted;
+        return scopes == null ? work : () -> scopes.inScopes(work);
+    }
+
+    /** Tells interceptors how it has ended. Only the first end counts. */
+    void ended(@Nullable Throwable failure) {
+        if (intercepted != null) {
+            intercepted.end(failure);
+        }
     }
 
     void runWithin(Runnable code) {

@@ -75,7 +75,7 @@ public final class Answers {
         Throwable failure = outcome.failure();
         try {
             if (failure != null) {
-                return fail(execute, Failures.unwrap(failure), inLine);
+                return fail(execute, failure, inLine);
             } else if (response == null) {
                 return fail(
                         execute,
@@ -118,7 +118,8 @@ public final class Answers {
         return fail(execute, errorType, why, inLine);
     }
 
-    private boolean fail(Execute execute, Throwable failure, boolean inLine) {
+    private boolean fail(Execute execute, Throwable wrapped, boolean inLine) {
+        Throwable failure = Failures.unwrap(wrapped);
         if (failure instanceof TryAgain) {
             return fail(execute, HandlerFailed.TRY_AGAIN, Failures.message(failure), inLine);
         }
@@ -126,7 +127,9 @@ public final class Answers {
             return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, inLine);
         }
         logFailure(execute, failure);
-        Optional<Thrown> thrown = execute.method().isEmpty() ? Optional.empty() : Optional.of(Thrown.of(failure));
+        Optional<Thrown> thrown = execute.method().isEmpty()
+                ? Optional.empty()
+                : Optional.of(wrapped instanceof Thrown.Described described ? described.thrown() : Thrown.of(failure));
         return channel.answer(
                 new RequestFailed(
                         execute.requestId(), Failures.type(failure), Failures.message(failure), inLine, false, thrown),

@@ -10,6 +10,8 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.streams.StreamTypes;
+import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.DeclaredType;
@@ -18,6 +20,7 @@ import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.MethodCall;
 import io.swell.shared.protocol.service.StreamCall;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.timer.SameThread;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +124,7 @@ final class GuardedHandler {
         }
         return request instanceof JsonCall call
                 ? jsonCalls.answer(call, handler, context)
-                : handler.handle(request, context);
+                : InterceptedRequest.handle(handler, request, context);
     }
 
     private @Nullable CompletionStage<?> stream(StreamCall call, RequestContext context) throws Exception {
@@ -131,17 +135,23 @@ final class GuardedHandler {
         } catch (NotSerializableException e) {
             throw new UnreadableRequest(e);
         }
-        CompletionStage<Object> answer = handler.handle(request, context);
+        CompletionStage<Object> answer = InterceptedRequest.handle(handler, request, context);
         return answer == null
                 ? null
                 : answer.thenApplyAsync(
-                        it -> new OutgoingStream(
-                                OutgoingStream.publisherOf(it, system), any, thrown -> Optional.empty()),
+                        it -> new OutgoingStream(StreamTypes.publisherOf(it, system), any, Thrown::of),
                         SameThread.INSTANCE);
     }
 
     private static @Nullable String problem(Outcome outcome) {
         return outcome.failure() == null ? null : Failures.rootCause(outcome.failure());
+    }
+
+    /** Runs the code of streams. To be asked for on the replica's thread. */
+    Executor streamThreads() {
+        return CurrentReplica.executor(
+                replica,
+                handler instanceof MethodHandler methods ? methods.streamThreads() : SpareThreads.ofThisThread());
     }
 
     /** The work of a handler that brings its own. */

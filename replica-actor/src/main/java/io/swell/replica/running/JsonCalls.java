@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerTypes;
+import io.swell.replica.streams.StreamTypes;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.timer.SameThread;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
@@ -66,7 +68,7 @@ final class JsonCalls {
         } catch (BadInput e) {
             return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
         }
-        CompletionStage<Object> answer = handler.handle(request, context);
+        CompletionStage<Object> answer = InterceptedRequest.handle(handler, request, context);
         return answer == null
                 ? null
                 : answer.thenApplyAsync(
@@ -83,11 +85,11 @@ final class JsonCalls {
     }
 
     private Object reply(JsonCall call, Object response, HandlerTypes types) {
-        if (call.readsStreams() && OutgoingStream.isStream(response.getClass())) {
+        if (call.readsStreams() && StreamTypes.isStream(response.getClass())) {
             return new OutgoingStream(
-                    OutgoingStream.publisherOf(response, system),
+                    StreamTypes.publisherOf(response, system),
                     OutgoingStream.inJson(types.result(), system),
-                    thrown -> Optional.empty(),
+                    Thrown::of,
                     null);
         }
         try {

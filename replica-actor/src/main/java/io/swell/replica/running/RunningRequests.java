@@ -112,6 +112,13 @@ final class RunningRequests {
         return true;
     }
 
+    /** Its writer may still run. If that hangs, the replica is replaced as for any abandoned request. */
+    void streamCancelled(ActiveRequest request) {
+        if (streams.containsKey(request)) {
+            abandoned.begun(request);
+        }
+    }
+
     /** Ends and returns the requests whose last stream this was. */
     List<ActiveRequest> streamEnded(ActorRef<Void> actor) {
         List<ActiveRequest> ended = new ArrayList<>();

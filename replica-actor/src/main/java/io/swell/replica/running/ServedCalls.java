@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.replica.RequestInterceptor;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -14,12 +15,16 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.Interceptors;
 import io.swell.shared.transport.OutgoingStream;
 import io.swell.shared.transport.StreamReader;
 import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** The work of a replica that is called: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
@@ -39,7 +44,36 @@ final class ServedCalls implements Work {
 
     private record StreamEnded(ActorRef<Void> actor) implements ReplicaCommand.Local {}
 
-    private record StreamFailed(Execute execute, Throwable failure) implements ReplicaCommand.Local {}
+    private record StreamFailed(ActiveRequest request, Throwable failure) implements ReplicaCommand.Local {}
+
+    private record StreamCancelled(ActiveRequest request) implements ReplicaCommand.Local {}
+
+    /** Connects the sender of a stream with its request. */
+    private record StreamOwner(ActiveRequest request, Executor threads, ActorRef<ReplicaCommand> replica)
+            implements StreamSender.Owner {
+        @Override
+        public void execute(Runnable task) {
+            threads.execute(task);
+        }
+
+        @Override
+        public void within(Runnable userCode) {
+            request.runWithin(userCode);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            replica.tell(new StreamFailed(request, failure));
+        }
+
+        @Override
+        public void cancelled() {
+            request.streamEnds();
+            request.markGivenUp();
+            replica.tell(new StreamCancelled(request));
+            threads.execute(() -> within(request::abandon));
+        }
+    }
 
     /** Callbacks for an abandoned request run on another thread if the replica's is blocked for so long. */
     private static final Duration BLOCKED = Duration.ofMillis(50);
@@ -56,6 +90,8 @@ final class ServedCalls implements Work {
     private final RunningRequests requests;
     private final BlockingCalls blockingCalls;
     private final CallGraph graph;
+    private final List<RequestInterceptor> interceptors;
+    private final Executor streamThreads;
     private final SlotLine line = new SlotLine();
     private final ReplicaMailbox.Link mailbox = new ReplicaMailbox.Link(this::onAbandonArrives);
 
@@ -85,6 +121,8 @@ final class ServedCalls implements Work {
                 () -> context.getSelf().tell(Signal.AFTER_LONG_CALL),
                 perCall -> host.accept(new ReplicaNews.Blocked(replica, handler.className(), perCall)));
         this.graph = CallGraph.of(site.system());
+        this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);
+        this.streamThreads = handler.streamThreads();
     }
 
     @Override
@@ -105,10 +143,14 @@ final class ServedCalls implements Work {
                 answers.doesNotHave(order);
             }
         } else if (message instanceof StreamEnded stream) {
-            requests.streamEnded(stream.actor()).forEach(request -> answers.streamsEnded(request.execute()));
+            requests.streamEnded(stream.actor()).forEach(this::streamsEnded);
             useFreeSlots();
         } else if (message instanceof StreamFailed stream) {
-            answers.logFailure(stream.execute(), stream.failure());
+            answers.logFailure(stream.request().execute(), stream.failure());
+            stream.request().ended(stream.failure());
+        } else if (message instanceof StreamCancelled stream) {
+            requests.streamCancelled(stream.request());
+            stream.request().ended(new CancellationException("the stream was cancelled"));
         } else if (message instanceof DeclineSlot declined) {
             line.decline(declined.handle());
             useFreeSlots();
@@ -163,6 +205,9 @@ final class ServedCalls implements Work {
     private long run(Execute execute, long nowNanos) {
         ActiveRequest request =
                 new ActiveRequest(execute, replica, graph, System::nanoTime, mailbox.arrivedNanos(nowNanos));
+        if (!interceptors.isEmpty()) {
+            request.interceptWith(interceptors);
+        }
         requests.begin(request);
         blockingCalls.begins(request.begunNanos());
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
@@ -195,6 +240,7 @@ final class ServedCalls implements Work {
         }
         if (!streaming) {
             line.ended(request.execute(), request.begunNanos());
+            request.ended(outcome.failure());
         }
         request.answered();
         if (!answers.answer(request.execute(), outcome, !isDraining && line.stands(request.execute()), streaming)) {
@@ -202,26 +248,34 @@ final class ServedCalls implements Work {
         }
     }
 
+    private void streamsEnded(ActiveRequest request) {
+        request.streamEnds();
+        request.ended(null);
+        answers.streamsEnded(request.execute());
+    }
+
     /** The sender is a child of the replica, so its reader learns when that ends. */
     private Outcome open(OutgoingStream stream, ActiveRequest request) {
-        ActorRef<ReplicaCommand> self = context.getSelf();
-        ActorRef<Object> sender = context.spawnAnonymous(StreamSender.create(
-                stream,
-                code -> site.executor().execute(() -> request.runWithin(code)),
-                failure -> self.tell(new StreamFailed(request.execute(), failure)),
-                request::abandon));
+        boolean isAwaited = !request.isAbandoned() && requests.contains(request.execute());
+        if (isAwaited) {
+            request.streamBegins();
+        }
+        ActorRef<Object> sender = context.spawnAnonymous(
+                StreamSender.create(stream, new StreamOwner(request, streamThreads, context.getSelf())));
         Opened opened = new Opened(sender, replica.suffix(), stream.routing());
-        if (request.isAbandoned() || !requests.contains(request.execute())) {
+        if (!isAwaited) {
             StreamReader.discard(opened, site.system());
         }
         return new Outcome(opened, null);
     }
 
-    /** The streams in a response that no caller waits for are never read. */
+    /** Stream refs that no caller waits for are never read. A sender ends by itself, when its writer has. */
     private boolean keepsSlotForStreams(ActiveRequest request, Outcome outcome) {
         Set<ActorRef<Void>> streams = ResponseStreams.of(
                 outcome.value() instanceof Returned it ? it.result().local() : outcome.value(), site.system());
-        if (streams.isEmpty() || request.isAbandoned() || !requests.stream(request, streams)) {
+        if (streams.isEmpty()
+                || (request.isAbandoned() && !(outcome.value() instanceof Opened))
+                || !requests.stream(request, streams)) {
             return false;
         }
         streams.forEach(actor -> context.watchWith(actor, new StreamEnded(actor)));
@@ -293,6 +347,7 @@ final class ServedCalls implements Work {
             log.requestGivenUp(request.requestId(), why);
             answers.stopped(request.execute(), "replica " + replica + " " + why, crashed);
             request.abandon(); // runs callbacks, so that user code can stop its work
+            request.ended(new CancellationException("replica " + replica + " " + why));
         }
     }
 }

@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.factory.HandlerUnusableException;
+import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
@@ -29,9 +30,10 @@ record SpawningContext(
         BatchConfig batch,
         ActorSystem<?> system,
         Executor executor,
+        SpareThreads spareThreads,
         ReplicaMetrics metrics,
         ActorContext<?> actor)
-        implements ReplicaContext {
+        implements ReplicaContext, SpareThreads.Owner {
 
     /** @param host receives a message when user code records its first metric */
     static SpawningContext of(ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host)
@@ -50,6 +52,7 @@ record SpawningContext(
                 new BatchConfig(Optional.of(batch.maxSize().orElse(spec.maxOngoingRequests())), batch.maxWait()),
                 actor.getSystem(),
                 actor.getExecutionContext(),
+                SpareThreads.ofThisThread(),
                 new ReplicaMetrics(metrics -> host.tell(new ReplicaNews.Records(replica, metrics))),
                 actor);
     }

@@ -5,9 +5,11 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -24,12 +26,13 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     private final Tracing.Step step;
     private final LongSupplier nanoTime;
     private final long begunNanos;
-    private final long deadlineNanos;
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
 
+    private volatile long deadlineNanos;
     private volatile long givenUpNanos;
     private volatile boolean isMarked;
     private volatile boolean answered;
+    private volatile boolean isStreaming;
 
     /** Cancels each call of the handler that has not ended; null until the first. */
     private @Nullable Set<Runnable> calls;
@@ -77,9 +80,15 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     /** Tells user code that nobody waits for the result any more. */
     public final void abandon() {
         if (!abandoned.isDone()) {
-            givenUpNanos = deadlineNanos - Math.max(0, deadlineNanos - nanoTime.getAsLong());
+            markGivenUp();
             supersede();
         }
+    }
+
+    /** The part of {@link #abandon} that runs no user code. */
+    final void markGivenUp() {
+        givenUpNanos = deadlineNanos - Math.max(0, deadlineNanos - nanoTime.getAsLong());
+        isMarked = true;
     }
 
     /** As {@link #abandon}, but another attempt has answered. This one does not count as hung before its deadline. */
@@ -93,9 +102,25 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
         answered = true;
     }
 
-    @Override
     public final boolean isAnswered() {
         return answered;
+    }
+
+    /** The code of its stream goes on working for it, without a deadline. */
+    final void streamBegins() {
+        deadlineNanos = nanoTime.getAsLong() + LONGEST.toNanos();
+        givenUpNanos = deadlineNanos;
+        isStreaming = true;
+    }
+
+    /** Calls that the stream's code makes from now on, for instance to clean up, are not cancelled with it. */
+    final void streamEnds() {
+        isStreaming = false;
+    }
+
+    @Override
+    protected final boolean isOver() {
+        return answered && !isStreaming;
     }
 
     /** Runs user code for this request. */
@@ -138,14 +163,24 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     }
 
     @Override
+    public Map<String, String> baggage() {
+        return step.context().baggage();
+    }
+
+    @Override
     public <T extends @Nullable Object> T within(Supplier<T> work) {
         try {
-            return run(work::get);
+            return run(inScopes(work::get));
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IllegalStateException("a supplier throws no other exception", e);
+            throw new CompletionException(e); // of an interceptor's scope
         }
+    }
+
+    /** Adds what interceptors set up on each thread. */
+    <T extends @Nullable Object> Callable<T> inScopes(Callable<T> work) {
+        return work;
     }
 
     @Override

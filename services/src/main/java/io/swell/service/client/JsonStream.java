@@ -1,17 +1,15 @@
 package io.swell.service.client;
 
 import akka.actor.typed.ActorSystem;
-import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.StreamFormat;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
-import io.swell.shared.protocol.service.StreamCall.Opened;
-import io.swell.shared.transport.StreamReader;
 import java.io.NotSerializableException;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,8 +21,7 @@ public final class JsonStream implements Flow.Publisher<String>, StreamFormat.Co
 
     private final DeploymentHandle<?, ?> handle;
     private final ActorSystem<?> system;
-    private final Opened opened;
-    private final CallOptions options;
+    private final CompletableFuture<?> call;
     private final Function<JsonCall.Reply, Throwable> declared;
     private final DeclaredType text;
     private final AtomicBoolean isTaken = new AtomicBoolean();
@@ -33,13 +30,11 @@ public final class JsonStream implements Flow.Publisher<String>, StreamFormat.Co
     public JsonStream(
             DeploymentHandle<?, ?> handle,
             ActorSystem<?> system,
-            Opened opened,
-            CallOptions options,
+            CompletableFuture<?> call,
             Function<JsonCall.Reply, Throwable> declared) {
         this.handle = handle;
         this.system = system;
-        this.opened = opened;
-        this.options = options;
+        this.call = call;
         this.declared = declared;
         this.text = PayloadFormat.get(system).text();
     }
@@ -48,7 +43,7 @@ public final class JsonStream implements Flow.Publisher<String>, StreamFormat.Co
     public void subscribe(Flow.Subscriber<? super String> subscriber) {
         Objects.requireNonNull(subscriber, "a subscriber must not be null");
         if (!isTaken.getAndSet(true)) {
-            handle.read(opened, options, this, subscriber);
+            handle.read(call, this, subscriber);
             return;
         }
         SubmissionPublisher<String> failed = new SubmissionPublisher<>(system.executionContext(), 1);
@@ -59,7 +54,7 @@ public final class JsonStream implements Flow.Publisher<String>, StreamFormat.Co
     /** Cancels the stream, unless it has a subscriber. */
     public void discard() {
         if (!isTaken.getAndSet(true)) {
-            StreamReader.discard(opened, system);
+            handle.discard(call);
         }
     }
 

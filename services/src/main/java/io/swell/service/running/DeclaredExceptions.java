@@ -56,17 +56,7 @@ public final class DeclaredExceptions {
                 : Stream.of(type);
     }
 
-    /**
-     * The nearest class of this exception that the interface names, if that is a class of the application. Exceptions of Java, such
-     * as {@code IOException}, mean that something is broken: they fail the request, so that they are logged and counted.
-     */
-    Optional<Class<?>> asAnswer(Throwable failure) {
-        return ownClasses(failure.getClass())
-                .filter(type -> known.containsKey(type.getName()))
-                .findFirst();
-    }
-
-    /** @param type from {@link #asAnswer}; the fields of further subclasses are left out */
+    /** @param type its nearest class that the method declares; the fields of further subclasses are left out */
     Threw takeApart(Throwable failure, Class<?> type) {
         Map<String, TypedValue> values = new LinkedHashMap<>();
         typedFields(type)
@@ -92,9 +82,10 @@ public final class DeclaredExceptions {
 
     /** Without what the application's {@code getMessage} adds, since it will add that again at the caller. */
     private static @Nullable String givenMessage(Throwable failure) {
-        Class<?> topmost =
-                ownClasses(failure.getClass()).reduce((sub, parent) -> parent).orElseThrow();
         try {
+            Class<?> topmost = ownClasses(failure.getClass())
+                    .reduce((sub, parent) -> parent)
+                    .orElseThrow();
             return (String) MethodHandles.privateLookupIn(topmost, MethodHandles.lookup())
                     .findSpecial(Throwable.class, "getMessage", MethodType.methodType(String.class), topmost)
                     .invoke(failure);

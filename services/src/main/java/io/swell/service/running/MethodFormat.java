@@ -2,29 +2,39 @@ package io.swell.service.running;
 
 import io.swell.service.Key;
 import io.swell.service.ServiceMethod;
+import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.GenericTypes;
+import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
 public final class MethodFormat {
 
+    /** A failure is sent in an ordinary message. */
+    private static final int LARGEST_FAILURE = 32 * 1_024;
+
+    private final PayloadFormat format;
     private final ServiceMethod method;
     private final List<DeclaredType> parameters;
     private final DeclaredType result;
     private final DeclaredExceptions exceptions;
 
     MethodFormat(ServiceMethod method, PayloadFormat format) {
+        this.format = format;
         this.method = method;
         this.parameters = method.parameters().stream()
                 .map(it -> format.declared(it.type(), nameOf(method, it)))
@@ -109,9 +119,46 @@ public final class MethodFormat {
     }
 
     OutgoingStream stream(Flow.Publisher<?> publisher) {
-        return new OutgoingStream(publisher, result, thrown -> exceptions
-                .asAnswer(thrown)
-                .map(type -> exceptions.takeApart(thrown, type)));
+        return new OutgoingStream(
+                publisher,
+                result,
+                thrown -> method.exceptionRules().asAnswer(thrown.getClass()).isPresent()
+                        ? threw(thrown)
+                        : failed(thrown));
+    }
+
+    ServiceCall.Threw threw(Throwable thrown) {
+        return method.exceptionRules()
+                .nearestDeclared(thrown.getClass())
+                .map(type -> exceptions.takeApart(thrown, type))
+                .orElseGet(() -> new ServiceCall.Threw(Thrown.of(thrown), Failures.message(thrown), Map.of()));
+    }
+
+    /** An exception that is no answer. One that the method declares keeps its fields, if they can be sent. */
+    Thrown failed(Throwable thrown) {
+        Thrown plain = Thrown.of(thrown);
+        if (method.exceptionRules().nearestDeclared(thrown.getClass()).isEmpty()) {
+            return plain;
+        }
+        try {
+            Payload.Encoded whole = format.encode(threw(thrown));
+            return whole.bytes().length <= LARGEST_FAILURE ? plain.withDeclared(whole) : plain;
+        } catch (NotSerializableException | RuntimeException e) {
+            return plain; // the caller must learn of the failure, not of a field
+        }
+    }
+
+    /** The exception that has failed a call, as the class that the method declares; empty for none. */
+    public Optional<Throwable> declaredFailure(Thrown thrown) {
+        try {
+            return exceptions.putTogether(
+                    thrown.declared().isPresent()
+                                    && format.decode(thrown.declared().get()) instanceof ServiceCall.Threw whole
+                            ? whole
+                            : new ServiceCall.Threw(thrown, thrown.message().orElse(null), Map.of()));
+        } catch (NotSerializableException e) {
+            return Optional.empty(); // the RequestFailure has its message and stack trace
+        }
     }
 
     public @Nullable Object result(ServiceCall.Returned returned) throws NotSerializableException {

@@ -12,6 +12,7 @@ import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.service.JsonRouting;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.lang.reflect.Field;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class MethodJson implements ServiceHandler.Responses {
 
     private final ServiceMethod method;
-    private final DeclaredExceptions exceptions;
     private final List<Parameter> parameters;
     private final List<String> names;
     private final ActorSystem<?> system;
@@ -38,7 +39,6 @@ final class MethodJson implements ServiceHandler.Responses {
 
     MethodJson(MethodFormat format, ActorSystem<?> system) {
         this.method = format.method();
-        this.exceptions = format.exceptions();
         this.parameters = method.parameters();
         this.names = parameters.stream().map(Parameter::name).toList();
         this.system = system;
@@ -90,36 +90,41 @@ final class MethodJson implements ServiceHandler.Responses {
 
     @Override
     public Object returned(@Nullable Object value) throws NotSerializableException {
-        if (method.kind() == ServiceMethod.Kind.STREAM) {
-            return new OutgoingStream(
-                    OutgoingStream.publisherOf(value, system),
-                    OutgoingStream.inJson(method.resultType(), system),
-                    this::threwInStream,
-                    routing);
-        }
         return new JsonCall.Reply(
-                value == null ? "null" : json.write(value, method.resultType()), "", "", false, routing);
+                value == null ? "null" : json.write(value, method.resultType()), "", "", false, routing, 0);
     }
 
-    /** An exception whose fields cannot be written fails the stream as an undeclared one does. */
-    private Optional<Object> threwInStream(Throwable failure) {
-        Optional<Class<?>> declared = exceptions.asAnswer(failure);
+    @Override
+    public OutgoingStream stream(Flow.Publisher<?> publisher) {
+        return new OutgoingStream(
+                publisher, OutgoingStream.inJson(method.resultType(), system), this::threwInStream, routing);
+    }
+
+    /** An answer whose fields cannot be written fails the stream. */
+    private Object threwInStream(Throwable failure) {
+        Optional<ExceptionRules.Answered> answer = method.exceptionRules().asAnswer(failure.getClass());
         try {
-            return declared.isPresent() ? Optional.of(threw(failure, declared.get())) : Optional.empty();
+            return answer.isPresent() ? threw(failure, answer.get()) : Thrown.of(failure);
         } catch (NotSerializableException e) {
-            return Optional.empty();
+            return Thrown.of(failure);
         }
     }
 
     @Override
-    public Object threw(Throwable failure, Class<?> type) throws NotSerializableException {
+    public Thrown failed(Throwable failure) {
+        return Thrown.of(failure);
+    }
+
+    @Override
+    public Object threw(Throwable failure, ExceptionRules.Answered answer) throws NotSerializableException {
         StringJoiner fields = new StringJoiner(",", "{", "}");
-        for (Field field : DeclaredExceptions.fieldsOf(type).toList()) {
+        for (Field field : answer.shownFields()) {
             Object value = DeclaredExceptions.read(field, failure);
             fields.add('"' + field.getName() + "\":"
                     + (value == null ? "null" : json.write(value, field.getGenericType())));
         }
-        return JsonCall.Reply.threw(type.getSimpleName(), Failures.message(failure), fields.toString())
+        return JsonCall.Reply.threw(
+                        answer.type().getSimpleName(), Failures.message(failure), fields.toString(), answer.status())
                 .with(routing);
     }
 }

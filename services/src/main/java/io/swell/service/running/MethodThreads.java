@@ -3,12 +3,13 @@ package io.swell.service.running;
 import com.typesafe.config.Config;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.processors.ServiceThreads;
+import io.swell.replica.threads.SpareThreads;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
-/** Runs the methods of one replica that may block. The replica's slots limit how many there are. */
+/** Runs the methods of one replica that may block, and the code of its streams. The replica's slots limit how many there are. */
 final class MethodThreads {
 
     private static final String DISPATCHER = "swell.replica-host.user-code-dispatcher";
@@ -16,7 +17,8 @@ final class MethodThreads {
     /** Before, a virtual thread that blocks in {@code synchronized} keeps its carrier, and there is only one per core (JEP 491). */
     private static final int FIRST_JAVA_WITHOUT_PINNING = 24;
 
-    private final Executor executor;
+    private final Executor methods;
+    private final Executor streams;
     private final Set<Thread> running = new HashSet<>();
 
     MethodThreads(ReplicaContext replica) {
@@ -24,7 +26,8 @@ final class MethodThreads {
         boolean isVirtual = Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
                 && config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
                 && config.getBoolean(DISPATCHER + ".virtual-threads-for-services");
-        this.executor = isVirtual ? virtual(replica) : replica.executor();
+        this.streams = isVirtual ? virtual(replica) : SpareThreads.of(replica);
+        this.methods = isVirtual ? streams : SpareThreads.forMethods(replica);
     }
 
     /** By reflection, since Swell is compiled for Java 17. */
@@ -45,6 +48,15 @@ final class MethodThreads {
     }
 
     void execute(Runnable method) {
+        run(method, methods);
+    }
+
+    /** Never on an operator's dispatcher: writers could hold all its threads, and wait for demand that needs one. */
+    void executeForStream(Runnable code) {
+        run(code, streams);
+    }
+
+    private void run(Runnable method, Executor executor) {
         executor.execute(() -> {
             synchronized (running) {
                 running.add(Thread.currentThread());

@@ -1,12 +1,14 @@
 package io.swell.service.running;
 
-import akka.actor.typed.ActorSystem;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.TryAgain;
+import io.swell.replica.running.InterceptedRequest;
 import io.swell.replica.running.MethodHandler;
+import io.swell.replica.streams.StreamTypes;
 import io.swell.service.HealthCheck;
 import io.swell.service.ServiceMethod;
+import io.swell.service.returns.ReturnAdapter;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
@@ -15,16 +17,17 @@ import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.ServiceCall;
-import io.swell.shared.timer.SameThread;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
-import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** The handler of a service's replica: calls the method that a request names. */
@@ -34,21 +37,33 @@ final class ServiceHandler implements MethodHandler {
     interface Responses {
         Object returned(@Nullable Object value) throws NotSerializableException;
 
-        /** For an exception that the method declares as this type. */
-        Object threw(Throwable failure, Class<?> type) throws NotSerializableException;
+        OutgoingStream stream(Flow.Publisher<?> publisher);
+
+        Object threw(Throwable thrown, ExceptionRules.Answered answer) throws NotSerializableException;
+
+        /** For an exception that is no answer. */
+        Thrown failed(Throwable failure);
     }
 
-    private record ToClient(MethodFormat method, ActorSystem<?> system) implements Responses {
+    private record ToClient(MethodFormat method) implements Responses {
         @Override
         public Object returned(@Nullable Object value) {
-            return method.method().kind() == ServiceMethod.Kind.STREAM
-                    ? method.stream(OutgoingStream.publisherOf(value, system))
-                    : method.returned(value);
+            return method.returned(value);
         }
 
         @Override
-        public Object threw(Throwable failure, Class<?> type) {
-            return method.exceptions().takeApart(failure, type);
+        public OutgoingStream stream(Flow.Publisher<?> publisher) {
+            return method.stream(publisher);
+        }
+
+        @Override
+        public Object threw(Throwable thrown, ExceptionRules.Answered answer) {
+            return method.threw(thrown);
+        }
+
+        @Override
+        public Thrown failed(Throwable failure) {
+            return method.failed(failure);
         }
     }
 
@@ -107,7 +122,7 @@ final class ServiceHandler implements MethodHandler {
                     .formatted(call.method(), expected, call.arguments().size()));
         }
         try {
-            return run(method, method.arguments(call), new ToClient(method, replica.system()), context);
+            return run(method, method.arguments(call), new ToClient(method), context);
         } catch (NotSerializableException e) {
             throw new UnreadableRequest(e);
         }
@@ -139,7 +154,7 @@ final class ServiceHandler implements MethodHandler {
 
     private CompletionStage<Object> run(
             MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext context) {
-        Invocation invocation = new Invocation(method, arguments, responses);
+        Invocation invocation = new Invocation(method, arguments, responses, context);
         if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
             threads.execute(() -> context.within(() -> invocation.runUnless(context.isAbandoned())));
         } else {
@@ -149,14 +164,16 @@ final class ServiceHandler implements MethodHandler {
     }
 
     /** One call of a method. */
-    private final class Invocation {
+    private final class Invocation implements ReturnAdapter.Answering {
 
         private final CompletableFuture<Object> response = new CompletableFuture<>();
         private final MethodFormat method;
         private final @Nullable Object[] arguments;
         private final Responses responses;
+        private final RequestContext request;
 
-        Invocation(MethodFormat method, @Nullable Object[] arguments, Responses responses) {
+        Invocation(MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext request) {
+            this.request = request;
             this.method = method;
             this.arguments = arguments;
             this.responses = responses;
@@ -174,35 +191,60 @@ final class ServiceHandler implements MethodHandler {
 
         void run() {
             try {
-                Object result = method.method().method().invoke(service, arguments);
-                if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
-                    end(result, null);
-                } else if (result instanceof CompletionStage<?> stage) {
-                    stage.handleAsync(this::end, SameThread.INSTANCE);
+                InterceptedRequest intercepted = InterceptedRequest.of(request);
+                if (intercepted == null) {
+                    invoke();
                 } else {
-                    end(null, new NullPointerException(method.method() + " returned null instead of a stage"));
+                    intercepted.run(method.method().name(), arguments, this::invoke);
                 }
-            } catch (InvocationTargetException e) {
-                end(null, e.getCause());
             } catch (Throwable e) {
                 end(null, e);
             }
         }
 
-        private boolean end(@Nullable Object result, @Nullable Throwable failure) {
+        private Invocation invoke() throws ReflectiveOperationException {
+            ServiceMethod called = method.method();
+            called.returns().atReplica().answer(this, called.method().invoke(service, arguments));
+            return this;
+        }
+
+        @Override
+        public RequestContext request() {
+            return request;
+        }
+
+        @Override
+        public void stream(@Nullable Object stream) {
+            response.complete(responses.stream(StreamTypes.publisherOf(stream, replica.system())));
+        }
+
+        @Override
+        public void end(@Nullable Object result, @Nullable Throwable failure) {
             try {
                 if (failure == null) {
-                    return response.complete(responses.returned(result));
+                    response.complete(responses.returned(result));
+                } else {
+                    endWith(Failures.unwrap(failure));
                 }
-                Throwable thrown = Failures.unwrap(failure);
-                Optional<Class<?>> declared = method.exceptions().asAnswer(thrown);
-                return declared.isPresent()
-                        ? response.complete(responses.threw(thrown, declared.get()))
-                        : response.completeExceptionally(thrown);
             } catch (Throwable e) {
-                return response.completeExceptionally(e);
+                response.completeExceptionally(e);
             }
         }
+
+        private void endWith(Throwable thrown) throws NotSerializableException {
+            Optional<ExceptionRules.Answered> answer =
+                    method.method().exceptionRules().asAnswer(thrown.getClass());
+            if (answer.isPresent()) {
+                response.complete(responses.threw(thrown, answer.get()));
+            } else {
+                response.completeExceptionally(new Thrown.Described(thrown, responses.failed(thrown)));
+            }
+        }
+    }
+
+    @Override
+    public Executor streamThreads() {
+        return threads::executeForStream;
     }
 
     @Override

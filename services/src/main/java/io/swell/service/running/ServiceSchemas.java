@@ -40,8 +40,9 @@ public final class ServiceSchemas {
                 method.isIdempotent(),
                 method.exceptions().stream()
                         .flatMap(DeclaredExceptions::withPermitted)
-                        .filter(type -> !DeclaredExceptions.isOfJava(type) && !Modifier.isAbstract(type.getModifiers()))
+                        .filter(type -> !Modifier.isAbstract(type.getModifiers()))
                         .distinct()
+                        .flatMap(type -> method.exceptionRules().asAnswer(type).stream())
                         .map(this::exception)
                         .toList());
     }
@@ -64,6 +65,9 @@ public final class ServiceSchemas {
     }
 
     private static boolean mayReturnNull(ServiceMethod method) {
+        if (method.returns().mayBeEmpty()) {
+            return method.resultType() != Void.class;
+        }
         AnnotatedType returned = method.method().getAnnotatedReturnType();
         Stream<Annotation[]> annotations = method.kind() == ServiceMethod.Kind.BLOCKING
                 ? Stream.of(method.method().getAnnotations(), returned.getAnnotations())
@@ -75,9 +79,10 @@ public final class ServiceSchemas {
                 .anyMatch(it -> it.annotationType().getSimpleName().equals("Nullable"));
     }
 
-    private JsonDescription.Declared exception(Class<?> type) {
+    private JsonDescription.Declared exception(ExceptionRules.Answered answer) {
+        Class<?> type = answer.type();
         ObjectNode fields = JsonSchemas.typed("object");
-        DeclaredExceptions.fieldsOf(type).forEach(field -> {
+        answer.shownFields().forEach(field -> {
             ObjectNode schema = schemas.of(field.getGenericType());
             JsonSchemas.addField(
                     fields,
@@ -85,6 +90,6 @@ public final class ServiceSchemas {
                     field.getType().isPrimitive() ? schema : JsonSchemas.orNull(schema),
                     false);
         });
-        return new JsonDescription.Declared(type.getName(), type.getSimpleName(), fields);
+        return new JsonDescription.Declared(type.getName(), type.getSimpleName(), fields, answer.status());
     }
 }

@@ -48,19 +48,24 @@ public record JsonCall(
      * @param refusal why the handler could not be given the request; empty if it was
      * @param thrown simple name of a declared exception; {@code refusal} is then its message, and {@code json} its fields
      * @param routing null for {@link JsonRouting#PLAIN}
+     * @param status of HTTP for an exception; 0 without one, and from older versions
      */
     public record Reply(
             String json,
             String refusal,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String thrown,
             @JsonInclude(Include.NON_DEFAULT) boolean isUnknownMethod,
-            @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing) {
+            @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing,
+            @JsonInclude(Include.NON_DEFAULT) int status) {
+
+        /** For an exception that names no status. */
+        public static final int DEFAULT_STATUS = 422;
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Reply {}
 
         public Reply(String json, String refusal) {
-            this(json, refusal, "", false, null);
+            this(json, refusal, "", false, null, 0);
         }
 
         /** All problems in one line. */
@@ -69,15 +74,15 @@ public record JsonCall(
         }
 
         public Reply with(@Nullable JsonRouting other) {
-            return new Reply(json, refusal, thrown, isUnknownMethod, other);
+            return new Reply(json, refusal, thrown, isUnknownMethod, other, status);
         }
 
         public static Reply unknownMethod(String why) {
-            return new Reply("", why, "", true, null);
+            return new Reply("", why, "", true, null, 0);
         }
 
-        public static Reply threw(String type, String message, String fields) {
-            return new Reply(fields, message, type, false, null);
+        public static Reply threw(String type, String message, String fields, int status) {
+            return new Reply(fields, message, type, false, null, status);
         }
     }
 }

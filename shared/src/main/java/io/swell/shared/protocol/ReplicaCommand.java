@@ -12,6 +12,7 @@ import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Everything a {@code ReplicaActor} accepts. */
 public sealed interface ReplicaCommand {
@@ -21,8 +22,7 @@ public sealed interface ReplicaCommand {
      * {@link HandleCommand.RequestRefused}.
      *
      * <p>The two waiting times let a full replica serve all processes in the order of their requests. Older versions do
-     * not send the four parts of a
-     * {@link CallContext} and the four of a {@link CallChain}.
+     * not send all parts of a {@link CallContext} and of a {@link CallChain}.
      *
      * @param requestId unique among the requests of {@code replyTo}
      * @param remaining until the caller's timeout
@@ -44,11 +44,14 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> callers,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
             @JsonInclude(Include.NON_DEFAULT) boolean repeated,
-            @JsonInclude(Include.NON_DEFAULT) int priority)
+            @JsonInclude(Include.NON_DEFAULT) int priority,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
-        public Execute {}
+        public Execute {
+            baggage = Map.copyOf(baggage);
+        }
 
         public Execute(
                 long requestId,
@@ -73,12 +76,13 @@ public sealed interface ReplicaCommand {
                     chain.callers(),
                     chain.cycle(),
                     chain.repeated(),
-                    chain.priority());
+                    chain.priority(),
+                    context.baggage());
         }
 
         /** The caller's context. */
         public CallContext context() {
-            return new CallContext(callId, traceparent, tracestate, method);
+            return new CallContext(callId, traceparent, tracestate, method, baggage);
         }
 
         public CallChain chain() {

@@ -2,6 +2,7 @@ package io.swell.shared.trace;
 
 import io.swell.shared.id.DeploymentId;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -14,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param traceparent its place in a trace, as W3C Trace Context writes it; empty for none
  * @param tracestate data of tracing systems in addition; empty for none
  * @param method of a service; empty for a call of a handler
+ * @param baggage texts of the application, within the limits of {@link Baggage}
  */
-public record CallContext(String requestId, String traceparent, String tracestate, String method) {
+public record CallContext(
+        String requestId, String traceparent, String tracestate, String method, Map<String, String> baggage) {
 
     /** For a call without a context. */
     public static final CallContext NONE = new CallContext("", "", "");
@@ -28,11 +31,15 @@ public record CallContext(String requestId, String traceparent, String tracestat
     private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
 
     public CallContext(String requestId, String traceparent, String tracestate) {
-        this(requestId, traceparent, tracestate, "");
+        this(requestId, traceparent, tracestate, "", Map.of());
     }
 
     public CallContext withMethod(String other) {
-        return other.equals(method) ? this : new CallContext(requestId, traceparent, tracestate, other);
+        return other.equals(method) ? this : new CallContext(requestId, traceparent, tracestate, other, baggage);
+    }
+
+    public CallContext withBaggage(Map<String, String> other) {
+        return new CallContext(requestId, traceparent, tracestate, method, other);
     }
 
     /** What is called, as in {@code search.find}. */
@@ -64,7 +71,7 @@ public record CallContext(String requestId, String traceparent, String tracestat
         @Nullable CallContext current = CURRENT.get();
         return current == null
                 ? new CallContext(requestId, "", "")
-                : new CallContext(requestId, current.traceparent(), current.tracestate());
+                : new CallContext(requestId, current.traceparent(), current.tracestate(), "", current.baggage());
     }
 
     /** The trace it belongs to; empty for none. */

@@ -143,7 +143,10 @@ final class OpenTelemetryTracing implements Tracing {
         String[] headers = {"", ""};
         W3CTraceContextPropagator.getInstance()
                 .inject(within, headers, (values, key, value) -> values[key.equals(PARENT) ? 0 : 1] = value);
-        return new Traced(span, within, new CallContext(context.requestId(), headers[0], headers[1], context.method()));
+        return new Traced(
+                span,
+                within,
+                new CallContext(context.requestId(), headers[0], headers[1], context.method(), context.baggage()));
     }
 
     private static Context extracted(CallContext context) {

@@ -11,10 +11,19 @@ public abstract class ParentRequest {
 
     private static final ThreadLocal<@Nullable ParentRequest> CURRENT = new ThreadLocal<>();
 
-    /** The request that this thread works on; null for none, or if it has been answered. */
+    /** The request that this thread works on; null for none, or if it is over. */
     public static @Nullable ParentRequest current() {
-        ParentRequest request = CURRENT.get();
-        return request == null || request.isAnswered() ? null : request;
+        return unlessOver(CURRENT.get());
+    }
+
+    /** The same, or else the given request, for which another thread has prepared a call. */
+    public static @Nullable ParentRequest currentOr(@Nullable ParentRequest other) {
+        ParentRequest request = current();
+        return request != null ? request : unlessOver(other);
+    }
+
+    private static @Nullable ParentRequest unlessOver(@Nullable ParentRequest request) {
+        return request == null || request.isOver() ? null : request;
     }
 
     /** Runs work whose calls on this thread belong to this request. */
@@ -28,7 +37,8 @@ public abstract class ParentRequest {
         }
     }
 
-    protected abstract boolean isAnswered();
+    /** Whether it has been answered, and writes no stream. */
+    protected abstract boolean isOver();
 
     /** Time until its caller's timeout; zero afterwards. */
     public abstract Duration remaining();

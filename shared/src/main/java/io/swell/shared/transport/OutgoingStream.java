@@ -9,9 +9,9 @@ import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.JsonRouting;
+import io.swell.shared.protocol.service.Thrown;
 import java.io.NotSerializableException;
 import java.lang.reflect.Type;
-import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stream of user code that nobody has subscribed to yet.
  *
- * @param asAnswer what to send for an error that the caller expects; empty for any other
+ * @param errors gives the response for an error that is an answer, and a {@link Thrown} for any other
  * @param routing for a call in JSON, as in its other answers
  */
 public record OutgoingStream(
         Flow.Publisher<?> publisher,
         Elements elements,
-        Function<Throwable, Optional<Object>> asAnswer,
+        Function<Throwable, Object> errors,
         @Nullable JsonRouting routing) {
 
     /** Gives an element the form in which it is sent. */
@@ -33,9 +33,8 @@ public record OutgoingStream(
         TypedValue of(Object element) throws NotSerializableException;
     }
 
-    public OutgoingStream(
-            Flow.Publisher<?> publisher, DeclaredType elements, Function<Throwable, Optional<Object>> asAnswer) {
-        this(publisher, elements::of, asAnswer, null);
+    public OutgoingStream(Flow.Publisher<?> publisher, DeclaredType elements, Function<Throwable, Object> errors) {
+        this(publisher, elements::of, errors, null);
     }
 
     /** Elements of this type as JSON, each in one line. */
@@ -46,22 +45,8 @@ public record OutgoingStream(
         return element -> text.of(json.write(element, type).replace('\n', ' ').replace('\r', ' '));
     }
 
-    public static boolean isStream(Class<?> type) {
-        return Flow.Publisher.class.isAssignableFrom(type) || Source.class.isAssignableFrom(type);
-    }
-
-    /** A {@code Source} runs once for each subscriber. Throws an {@link IllegalArgumentException} for what is no stream. */
-    public static Flow.Publisher<?> publisherOf(@Nullable Object stream, ActorSystem<?> system) {
-        if (stream instanceof Flow.Publisher<?> publisher) {
-            return publisher;
-        } else if (stream instanceof Source<?, ?> source) {
-            return running(source, system);
-        }
-        throw new IllegalArgumentException("a stream must be a Flow.Publisher or a Source, was "
-                + (stream == null ? "null" : "a " + stream.getClass().getName()));
-    }
-
-    private static <T> Flow.Publisher<T> running(Source<T, ?> source, ActorSystem<?> system) {
+    /** Runs the source once for each subscriber. */
+    public static <T> Flow.Publisher<T> publisherOf(Source<T, ?> source, ActorSystem<?> system) {
         return subscriber -> source.runWith(JavaFlowSupport.Sink.<T>asPublisher(AsPublisher.WITHOUT_FANOUT), system)
                 .subscribe(subscriber);
     }

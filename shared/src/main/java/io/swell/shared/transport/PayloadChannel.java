@@ -132,10 +132,14 @@ public final class PayloadChannel implements Extension {
 
     /** Why an encoded payload cannot be sent; empty if it can. */
     public Optional<String> whyTooLarge(String what, Payload payload) {
-        return payload.encodedSize() <= longest
+        return whyTooLarge(what, payload.encodedSize());
+    }
+
+    /** The same for a payload and a baggage that take so many bytes together. */
+    public Optional<String> whyTooLarge(String what, int bytes) {
+        return bytes <= longest
                 ? Optional.empty()
-                : Optional.of("the " + what + " takes " + payload.encodedSize() + " bytes, more than the " + longest
-                        + " " + limitedBy);
+                : Optional.of("the " + what + " takes " + bytes + " bytes, more than the " + longest + " " + limitedBy);
     }
 
     /** Whether a request of this size may be sent now: a large one needs room on its connection, or in memory to wait for that. */
@@ -158,17 +162,16 @@ public final class PayloadChannel implements Extension {
     /**
      * Sends a request.
      *
-     * @param payload of the request
+     * @param bytes of its encoded payload and its baggage
      * @param request creates it when it is sent
      * @return the request if it must wait; null if it was sent
      */
-    public @Nullable Unsent send(Payload payload, Supplier<Execute> request, ActorRef<ReplicaCommand> replica) {
+    public @Nullable Unsent send(int bytes, Supplier<Execute> request, ActorRef<ReplicaCommand> replica) {
         Peer peer = peerOf(replica);
         if (peer == null) {
             replica.tell(request.get());
             return null;
         }
-        int bytes = payload.encodedSize();
         if (bytes <= longestOrdinary) {
             return peer.ordinary().send(bytes, () -> replica.tell(request.get()), () -> {});
         }

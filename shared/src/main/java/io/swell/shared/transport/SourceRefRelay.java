@@ -28,6 +28,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.StreamCall.Opened;
+import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
@@ -35,7 +36,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,9 +76,9 @@ final class SourceRefRelay implements StreamReader.Format<Object> {
         OutgoingStream stream = new OutgoingStream(
                 OutgoingStream.publisherOf(source, system),
                 PayloadFormat.get(system).any(),
-                any -> Optional.empty());
+                Thrown::of);
         ActorRef<Object> sender =
-                context.spawnAnonymous(StreamSender.create(stream, system.executionContext(), failure -> {}, () -> {}));
+                context.spawnAnonymous(StreamSender.create(stream, system.executionContext()::execute));
         channel.answer(
                 new RequestCompleted(0, encode(new Opened(sender, "")), false, false), request.replyTo(), () -> {});
         return Behaviors.same();

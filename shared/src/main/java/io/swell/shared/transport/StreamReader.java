@@ -47,6 +47,9 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
 
         /** For a response in place of the stream or of a part, or else for the failure of the call that opens it. */
         Throwable instead(@Nullable Object response, @Nullable Throwable failure);
+
+        /** Called before the subscriber is told of a complete stream, and again with false when any stream is over. */
+        default void ended(boolean isComplete) {}
     }
 
     /** A request without an answer is repeated after this time, since a broken connection loses messages. */
@@ -84,7 +87,7 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
             Format<T> format,
             Flow.Subscriber<? super T> subscriber) {
         system.systemActorOf(
-                Behaviors.setup(context -> new StreamReader<>(context, opening, format, subscriber)),
+                Forgetful.setup(context -> new StreamReader<>(context, opening, format, subscriber)),
                 "swell-stream-" + COUNT.incrementAndGet(),
                 Props.empty());
     }
@@ -197,6 +200,7 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
         }
         if (hasLastPart) {
             isOver = true;
+            format.ended(true);
             subscriber.onComplete();
         } else if (stream != null && !isAsking) {
             asked++;
@@ -232,6 +236,7 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
             discard(opening.join(), getContext().getSystem());
         }
         fail(new IllegalStateException("the stream has ended, since the actor system of its subscriber has"));
+        format.ended(false);
         return this;
     }
 }

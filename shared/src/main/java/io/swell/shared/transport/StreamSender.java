@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +38,25 @@ import org.jspecify.annotations.Nullable;
  * The publisher's end of a stream. A {@link StreamReader} asks for one part at a time, by an ordinary request. So parts keep their
  * order, and wait in the {@link PayloadChannel} when a connection is full.
  *
- * <p>It ends when the reader does, since news of its own end could overtake the last part.
+ * <p>It ends when the reader does, since news of its own end could overtake the last part. It also waits for a
+ * publisher that writes in {@code subscribe}, so that the writer keeps its slot for as long as it runs.
  */
 public final class StreamSender extends AbstractBehavior<Object> {
+
+    /** The request for which a stream is sent. As an executor it runs the publisher's methods, which may block. */
+    public interface Owner extends Executor {
+
+        /** Runs such a method, on a thread of the executor. */
+        default void within(Runnable userCode) {
+            userCode.run();
+        }
+
+        /** The stream has failed with an error that is no answer. */
+        default void failed(Throwable failure) {}
+
+        /** The stream ends before its publisher does. Must not block. */
+        default void cancelled() {}
+    }
 
     /** How long a stream waits for its reader; Akka's default for stream refs. */
     static final Duration READER_TIMEOUT = Duration.ofSeconds(30);
@@ -57,6 +72,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
 
     private enum Signal {
         COMPLETED,
+        SUBSCRIBE_RETURNED,
         READER_ENDED,
         READER_IS_DUE
     }
@@ -66,9 +82,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private record Failed(Throwable failure) {}
 
     private final OutgoingStream stream;
-    private final Executor userCode;
-    private final Consumer<Throwable> whenFailed;
-    private final Runnable whenCancelled;
+    private final Owner owner;
     private final PayloadChannel channel;
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     private final Deque<TypedValue> buffer = new ArrayDeque<>();
@@ -81,51 +95,49 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private @Nullable LongFunction<HandleCommand> failure;
     private boolean isCompleted;
     private boolean hasPublisherEnded;
+    private boolean isInSubscribe = true;
+    private boolean hasReaderEnded;
     private long asked;
     private long answered;
     private int requested;
     private int mostAhead = 1;
 
-    /**
-     * A sender.
-     *
-     * @param userCode runs the publisher's methods, which may block
-     * @param whenFailed receives an error that the caller does not expect
-     * @param whenCancelled runs as user code if the stream ends before its publisher does
-     */
-    public static Behavior<Object> create(
-            OutgoingStream stream, Executor userCode, Consumer<Throwable> whenFailed, Runnable whenCancelled) {
-        return Behaviors.setup(context -> new StreamSender(context, stream, userCode, whenFailed, whenCancelled));
+    public static Behavior<Object> create(OutgoingStream stream, Owner owner) {
+        return Forgetful.setup(context -> new StreamSender(context, stream, owner));
     }
 
-    private StreamSender(
-            ActorContext<Object> context,
-            OutgoingStream stream,
-            Executor userCode,
-            Consumer<Throwable> whenFailed,
-            Runnable whenCancelled) {
+    private StreamSender(ActorContext<Object> context, OutgoingStream stream, Owner owner) {
         super(context);
         this.stream = stream;
-        this.userCode = userCode;
-        this.whenFailed = whenFailed;
-        this.whenCancelled = whenCancelled;
+        this.owner = owner;
         this.channel = PayloadChannel.get(context.getSystem());
         context.setReceiveTimeout(READER_TIMEOUT, Signal.READER_IS_DUE);
         ActorRef<Object> self = context.getSelf();
-        userCode.execute(() -> guarded(self, () -> stream.publisher().subscribe(new Forwarder(self, subscription))));
+        owner.execute(() -> {
+            guarded(self, () -> stream.publisher().subscribe(new Forwarder(self, subscription)));
+            self.tell(Signal.SUBSCRIBE_RETURNED);
+        });
     }
 
     @Override
     public Receive<Object> createReceive() {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
-                .onSignal(PostStop.class, signal -> cancel())
+                .onSignal(PostStop.class, signal -> {
+                    cancel();
+                    return this;
+                })
                 .build();
     }
 
     private Behavior<Object> onMessage(Object message) {
         if (message instanceof Abandon || message == Signal.READER_ENDED || message == Signal.READER_IS_DUE) {
-            return Behaviors.stopped();
+            cancel();
+        } else if (message == Signal.SUBSCRIBE_RETURNED) {
+            isInSubscribe = false;
+        }
+        if (hasReaderEnded) {
+            return isInSubscribe ? this : Behaviors.stopped();
         } else if (message instanceof Execute request) {
             onRequest(request);
         } else if (isCompleted || failure != null) {
@@ -177,22 +189,21 @@ public final class StreamSender extends AbstractBehavior<Object> {
             }
             buffer.add(element);
         } catch (NotSerializableException e) {
-            whenFailed.accept(e);
+            owner.failed(e);
             failure = id -> new RequestFailed(id, HandlerFailed.RESPONSE_UNSENDABLE, Failures.message(e), false);
         }
     }
 
     private void onFailure(Throwable thrown) {
-        Optional<Object> expected = stream.asAnswer().apply(thrown);
-        if (expected.isPresent()) {
-            failure = id -> response(id, expected.get());
+        Object error = stream.errors().apply(thrown);
+        if (!(error instanceof Thrown described)) {
+            failure = id -> response(id, error);
             return;
         }
-        whenFailed.accept(thrown);
+        owner.failed(thrown);
         // Its qualified name would tell the caller that nothing has run.
         String type = Failures.type(thrown).replace(HandlerFailed.TRY_AGAIN, "TryAgain");
-        failure = id ->
-                new RequestFailed(id, type, Failures.message(thrown), false, false, Optional.of(Thrown.of(thrown)));
+        failure = id -> new RequestFailed(id, type, Failures.message(thrown), false, false, Optional.of(described));
     }
 
     private void answer(ActorRef<HandleCommand> to) {
@@ -239,17 +250,21 @@ public final class StreamSender extends AbstractBehavior<Object> {
         if (2 * room >= mostAhead && !isCompleted && failure == null) {
             requested += room;
             ActorRef<Object> self = getContext().getSelf();
-            requesting = requesting.whenCompleteAsync((it, never) -> guarded(self, () -> it.request(room)), userCode);
+            requesting = requesting.whenCompleteAsync((it, never) -> guarded(self, () -> it.request(room)), owner);
         }
     }
 
     /** Does not wait for a request, in which a publisher may block. */
-    private Behavior<Object> cancel() {
-        var unused = subscription.thenAcceptAsync(Flow.Subscription::cancel, userCode);
-        if (!hasPublisherEnded) {
-            userCode.execute(whenCancelled);
+    private void cancel() {
+        if (hasReaderEnded) {
+            return;
         }
-        return this;
+        hasReaderEnded = true;
+        buffer.clear();
+        if (!hasPublisherEnded) {
+            owner.cancelled();
+        }
+        var unused = subscription.thenAcceptAsync(it -> owner.within(it::cancel), owner);
     }
 
     private boolean isReaderLocal() {
@@ -260,9 +275,9 @@ public final class StreamSender extends AbstractBehavior<Object> {
         return element.encodedSize() + ELEMENT_OVERHEAD;
     }
 
-    private static void guarded(ActorRef<Object> sender, Runnable code) {
+    private void guarded(ActorRef<Object> sender, Runnable code) {
         try {
-            code.run();
+            owner.within(code);
         } catch (Throwable e) {
             sender.tell(new Failed(e));
         }

@@ -79,6 +79,7 @@ class WireRoundTripTest {
                             "callId",
                             "traceparent",
                             "tracestate",
+                            "baggage",
                             "method",
                             "callers",
                             "cycle",
@@ -203,7 +204,8 @@ class WireRoundTripTest {
                         prefix + "PusherCommand$SnapshotNeeded[term, sequence, nextInterval]",
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
-                                + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority]",
+                                + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority,"
+                                + " baggage]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded, standing]",
@@ -278,7 +280,7 @@ class WireRoundTripTest {
                 if (parts.contains(component.getName())) {
                     assertThat(String.valueOf(component.getAccessor().invoke(arrived)))
                             .as("%s of %s", component.getName(), sample)
-                            .isIn("0", "false", "", "[]", "Optional.empty");
+                            .isIn("0", "false", "", "[]", "{}", "Optional.empty");
                     read++;
                 }
             }

@@ -198,7 +198,8 @@ final class WireSamples {
                         List.of("a"),
                         "a → a",
                         true,
-                        -1),
+                        -1,
+                        Map.of("tenant", "acme")),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(
                         PROCESS,

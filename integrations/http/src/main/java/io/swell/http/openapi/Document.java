@@ -12,7 +12,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Writes the document (OpenAPI 3.1). What is the same for all deployments is in {@code common.json}. */
 final class Document {
@@ -27,6 +30,8 @@ final class Document {
             "A stream of the elements that x-itemSchema describes, one in each line or event. Events"
                     + " end with `event: end`, or with `event: error` and a Problem. After a failure, lines end with"
                     + " {\"error\": Problem} and the connection breaks.";
+
+    private static final Set<Integer> OWN_STATUSES = Set.of(400, 401, 403, 404, 405, 408, 413, 414, 415, 431);
 
     private final ObjectNode root = common();
     private final ObjectNode shared = (ObjectNode) root.get("components");
@@ -94,10 +99,10 @@ final class Document {
         ObjectNode responses = operation.putObject("responses");
         responses.set("200", result(method));
         responses.set("400", common("responses", "Refused"));
-        if (!method.exceptions().isEmpty()) {
-            ObjectNode threw = responses.putObject("422").put("description", "An exception that the method declares.");
-            content(threw, "application/problem+json").set("schema", problems(method.exceptions(), definitions));
-        }
+        method.exceptions().stream()
+                .collect(Collectors.groupingBy(Declared::status, TreeMap::new, Collectors.toList()))
+                .forEach((status, exceptions) ->
+                        responses.set(status.toString(), threw(status, exceptions, definitions)));
         responses.set("503", common("responses", "Unavailable"));
         responses.set("default", common("responses", "Failed"));
         return operation;
@@ -120,6 +125,21 @@ final class Document {
                     .set("schema", method.response().deepCopy());
         }
         return result;
+    }
+
+    /** The port has statuses of its own, such as 400 and 404, so a problem with one of those may name no exception. */
+    private ObjectNode threw(int status, List<Declared> exceptions, ObjectNode definitions) {
+        ObjectNode response = JSON.createObjectNode();
+        ObjectNode schema = problems(exceptions, definitions);
+        if (OWN_STATUSES.contains(status)) {
+            response.put("description", "An exception that the method declares, or a request that was refused.");
+            schema = JSON.createObjectNode()
+                    .set("anyOf", JSON.createArrayNode().add(schema).add(common("schemas", "Problem")));
+        } else {
+            response.put("description", "An exception that the method declares.");
+        }
+        content(response, "application/problem+json").set("schema", schema);
+        return response;
     }
 
     private ObjectNode problems(List<Declared> exceptions, ObjectNode definitions) {

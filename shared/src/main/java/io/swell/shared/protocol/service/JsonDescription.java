@@ -38,11 +38,16 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
             List<Declared> exceptions) {}
 
     /**
-     * An exception of the application that a method declares.
+     * An exception that a method declares, and that is an answer.
      *
      * @param name as replies have it
+     * @param status of HTTP; older versions do not send it
      */
-    public record Declared(String className, String name, ObjectNode fields) {}
+    public record Declared(String className, String name, ObjectNode fields, int status) {
+        public Declared {
+            status = status == 0 ? JsonCall.Reply.DEFAULT_STATUS : status;
+        }
+    }
 
     public JsonCall.Reply asReply() {
         return new JsonCall.Reply(JSON.valueToTree(this).toString(), "");

@@ -1,18 +1,53 @@
 package io.swell.shared.protocol.service;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.protocol.payload.Payload;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
  * An exception as data, so that a process without its class can show it. Limited in size, to fit into any message.
  *
  * @param classes the names of its class and of all superclasses
+ * @param declared an encoded {@link ServiceCall.Threw}, if it is a failure that its method declares. Older versions do not send it
  */
-public record Thrown(List<String> classes, Optional<String> message, List<Frame> frames, Optional<Thrown> cause) {
+public record Thrown(
+        List<String> classes,
+        Optional<String> message,
+        List<Frame> frames,
+        Optional<Thrown> cause,
+        @JsonInclude(Include.NON_ABSENT) Optional<Payload.Encoded> declared) {
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public Thrown {}
+
+    public Thrown(List<String> classes, Optional<String> message, List<Frame> frames, Optional<Thrown> cause) {
+        this(classes, message, frames, cause, Optional.empty());
+    }
+
+    /** Fails a request with its cause, and says how that is sent. */
+    public static final class Described extends CompletionException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient Thrown thrown;
+
+        public Described(Throwable cause, Thrown thrown) {
+            super(null, cause);
+            this.thrown = thrown;
+        }
+
+        public Thrown thrown() {
+            return thrown;
+        }
+    }
 
     /** A line of a stack trace. */
     public record Frame(String type, String method, Optional<String> file, int line) {}
@@ -74,6 +109,10 @@ public record Thrown(List<String> classes, Optional<String> message, List<Frame>
         } catch (Throwable unreadable) {
             return new Thrown(classes, Optional.of(Failures.message(failure)), List.of(), Optional.empty());
         }
+    }
+
+    public Thrown withDeclared(Payload.Encoded threw) {
+        return new Thrown(classes, message, frames, cause, Optional.of(threw));
     }
 
     public StandIn standIn() {

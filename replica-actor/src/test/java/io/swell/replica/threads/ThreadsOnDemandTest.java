@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,6 +62,41 @@ final class ThreadsOnDemandTest {
         });
 
         await(done);
+    }
+
+    @Test
+    void unlimitedTasksRunWhileAllThreadsOfTheLimitBlock() throws Exception {
+        for (int i = 0; i < MOST; i++) {
+            blockThread();
+        }
+        CountDownLatch beyondTheLimit = new CountDownLatch(1);
+        pool.execute(beyondTheLimit::countDown);
+        CountDownLatch done = new CountDownLatch(3 * MOST);
+
+        for (int i = 0; i < 3 * MOST; i++) {
+            pool.executeUnlimited(done::countDown);
+        }
+
+        await(done);
+        assertThat(beyondTheLimit.getCount()).isOne();
+    }
+
+    @Test
+    void unlimitedTasksThatBlockLeaveTheWholeLimitToOthers() throws Exception {
+        CountDownLatch together = new CountDownLatch(4 * MOST);
+        Runnable blocking = () -> {
+            together.countDown();
+            await(release);
+        };
+
+        for (int i = 0; i < 3 * MOST; i++) {
+            pool.executeUnlimited(blocking);
+        }
+        for (int i = 0; i < MOST; i++) {
+            pool.execute(blocking);
+        }
+
+        await(together);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.swell.replica;
+package io.swell.replica.threads;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * A pool for tasks that may block. A thread runs short tasks one after the other, since waking a second one takes longer
  * than they do. Another thread is started, up to a limit, if queued tasks would probably wait longer than that, or if
  * one has waited for a millisecond because something blocks. Threads end after a minute without work.
+ *
+ * <p>Unlimited tasks neither count towards the limit nor wait because of it.
  */
-final class ThreadsOnDemand extends AbstractExecutorService {
+public final class ThreadsOnDemand extends AbstractExecutorService {
 
     /** About the time until a woken thread runs. */
     private static final long WAKING_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -29,15 +31,19 @@ final class ThreadsOnDemand extends AbstractExecutorService {
     /** A task's share in the average is one in this many. */
     private static final int AVERAGED = 8;
 
-    private static final long NONE = -1;
+    private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
     private final int most;
     private final ExecutorService threads;
     private final Runnable worker = this::work;
     private final Runnable watcher = this::watch;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
-    /** Threads that run tasks. */
+    private final Queue<Runnable> waitingUnlimited = new ArrayDeque<>();
+    /** Threads that run tasks, or are about to. */
     private int busy;
+
+    private int runningLimited;
+    private int runningUnlimited;
     /** Whether one more thread waits to see if the busy ones go on. */
     private boolean isWatched;
 
@@ -45,24 +51,40 @@ final class ThreadsOnDemand extends AbstractExecutorService {
     /** How long tasks take, on average. */
     private long typicalNanos;
 
-    ThreadsOnDemand(int most, ThreadFactory factory) {
+    public ThreadsOnDemand(int most, ThreadFactory factory) {
         this.most = most;
-        this.threads = Executors.newCachedThreadPool(factory);
+        this.threads = Executors.newCachedThreadPool(life -> factory.newThread(() -> {
+            CURRENT.set(this);
+            life.run();
+        }));
+    }
+
+    /** The pool of this thread; null for none. */
+    static @Nullable ThreadsOnDemand current() {
+        return CURRENT.get();
     }
 
     @Override
     public void execute(Runnable task) {
+        add(task, waiting);
+    }
+
+    void executeUnlimited(Runnable task) {
+        add(task, waitingUnlimited);
+    }
+
+    private void add(Runnable task, Queue<Runnable> queue) {
         if (isShutdown()) {
             throw new RejectedExecutionException("the pool has been shut down");
         }
         Runnable missing;
         synchronized (waiting) {
-            waiting.add(task);
+            queue.add(task);
             missing = missingThread();
         }
         if (!start(missing)) {
             synchronized (waiting) {
-                if (busy == 0 && waiting.remove(task)) {
+                if (busy == 0 && queue.remove(task)) {
                     throw new RejectedExecutionException("the system has no thread for it");
                 }
             }
@@ -71,10 +93,12 @@ final class ThreadsOnDemand extends AbstractExecutorService {
 
     /** The thread that queued tasks need in addition to those there are; null for none. Needs the lock. */
     private @Nullable Runnable missingThread() {
-        if (waiting.isEmpty() || busy + (isWatched ? 1 : 0) >= most) {
+        boolean isAtLimit = busy - runningUnlimited + (isWatched ? 1 : 0) >= most;
+        int tasks = waitingUnlimited.size() + (isAtLimit ? 0 : waiting.size());
+        if (tasks == 0) {
             return null;
         }
-        if (busy == 0 || waiting.size() * typicalNanos > busy * WAKING_NANOS) {
+        if (busy == 0 || tasks * typicalNanos > busy * WAKING_NANOS) {
             busy++;
             return worker;
         }
@@ -112,7 +136,7 @@ final class ThreadsOnDemand extends AbstractExecutorService {
         LockSupport.parkNanos(PATIENCE_NANOS);
         synchronized (waiting) {
             isWatched = false;
-            if (waiting.isEmpty()) {
+            if (waiting.isEmpty() && waitingUnlimited.isEmpty()) {
                 return;
             }
             if (taken == before) {
@@ -124,41 +148,50 @@ final class ThreadsOnDemand extends AbstractExecutorService {
     }
 
     private void work() {
-        Runnable task = next(NONE);
-        while (task != null) {
-            long began = System.nanoTime();
-            try {
-                task.run();
-            } catch (Throwable e) {
-                Thread thread = Thread.currentThread();
-                thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+        Queue<Runnable> source = null;
+        long tookNanos = 0;
+        while (true) {
+            Runnable task;
+            Runnable missing;
+            synchronized (waiting) {
+                if (source != null) {
+                    countRunning(source, -1);
+                    typicalNanos += (tookNanos - typicalNanos) / AVERAGED;
+                }
+                source = waitingUnlimited.isEmpty() && runningLimited < most ? waiting : waitingUnlimited;
+                task = source.poll();
+                if (task == null) {
+                    busy--;
+                    return;
+                }
+                countRunning(source, 1);
+                taken++;
+                missing = missingThread();
             }
-            task = next(System.nanoTime() - began);
+            start(missing);
+            tookNanos = run(task);
         }
     }
 
-    /**
-     * The task that has waited longest; null for none, and then this thread is no longer busy.
-     *
-     * @param tookNanos how long this thread's last task took, or {@link #NONE}
-     */
-    private @Nullable Runnable next(long tookNanos) {
-        Runnable next;
-        Runnable missing;
-        synchronized (waiting) {
-            if (tookNanos != NONE) {
-                typicalNanos += (tookNanos - typicalNanos) / AVERAGED;
-            }
-            next = waiting.poll();
-            if (next == null) {
-                busy--;
-                return null;
-            }
-            taken++;
-            missing = missingThread();
+    @SuppressWarnings({"ReferenceEquality", "UndefinedEquals"})
+    private void countRunning(Queue<Runnable> source, int change) {
+        if (source == waiting) {
+            runningLimited += change;
+        } else {
+            runningUnlimited += change;
         }
-        start(missing);
-        return next;
+    }
+
+    /** Returns how long the task took. */
+    private static long run(Runnable task) {
+        long began = System.nanoTime();
+        try {
+            task.run();
+        } catch (Throwable e) {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+        }
+        return System.nanoTime() - began;
     }
 
     @Override
@@ -171,7 +204,9 @@ final class ThreadsOnDemand extends AbstractExecutorService {
         synchronized (waiting) {
             threads.shutdownNow(); // with the lock, since interrupted threads would take the next tasks
             List<Runnable> neverBegun = new ArrayList<>(waiting);
+            neverBegun.addAll(waitingUnlimited);
             waiting.clear();
+            waitingUnlimited.clear();
             return neverBegun;
         }
     }

@@ -1,0 +1,5 @@
+/** Internal. Converts between publishers and code that writes or reads a stream in a loop. */
+@NullMarked
+package io.swell.replica.streams;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Internal. The return types that methods may have. Begin with {@link io.swell.service.returns.ReturnAdapter}. */
+@NullMarked
+package io.swell.service.returns;
+
+import org.jspecify.annotations.NullMarked;
