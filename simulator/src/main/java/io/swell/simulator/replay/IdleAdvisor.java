@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the deployments for which {@code min-replicas = 0} would free a node. One alone seldom does, so it looks at all of a pool
- * together. A minimum above one is left alone, since it is there for availability.
+ * together. A minimum above one is left alone, since it is there for availability, and so is a fixed number of replicas.
  */
 public final class IdleAdvisor {
 
@@ -48,7 +48,8 @@ public final class IdleAdvisor {
     private static Optional<DeploymentConfig> atZero(DeploymentConfig present) {
         try {
             return Optional.of(present)
-                    .filter(config -> config.autoscaling().minReplicas() == 1)
+                    .filter(config -> config.autoscaling().minReplicas() == 1
+                            && config.autoscaling().maxReplicas() > 1)
                     .map(TO_ZERO::applyTo);
         } catch (InvalidConfiguration e) {
             return Optional.empty(); // its other settings need the replica
