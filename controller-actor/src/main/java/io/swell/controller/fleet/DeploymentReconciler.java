@@ -271,7 +271,10 @@ final class DeploymentReconciler {
         }
     }
 
-    /** Starts one more replica on a host that stays anyway and has at least two fewer than another, and returns whether it did. */
+    /**
+     * Starts one more replica on a host that stays anyway and has at least two fewer than another, and returns whether it did. Pools pack
+     * their replicas, so one is moved there only if all are on one host.
+     */
     boolean move(DeploymentState deployment, long now) {
         Map<Host, Integer> byHost = new HashMap<>();
         deployment.replicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
@@ -281,7 +284,8 @@ final class DeploymentReconciler {
         }
         Optional<Host> host = placement(deployment, deployment.template(), now)
                 .choose()
-                .filter(chosen -> !chosen.isRemovable() && byHost.getOrDefault(chosen, 0) + 2 <= most);
+                .filter(chosen -> (!chosen.isRemovable() || (chosen.isKept() && byHost.size() == 1))
+                        && byHost.getOrDefault(chosen, 0) + 2 <= most);
         host.ifPresent(chosen -> deployment.addMover(newReplica(deployment, deployment.template(), chosen, now)));
         return host.isPresent();
     }
@@ -337,7 +341,17 @@ final class DeploymentReconciler {
                 need,
                 deployment.replicas(
                         replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
-                host -> deployment.backoff().failuresOn(host) + slow.getOrDefault(host, 0));
+                host -> deployment.backoff().failuresOn(host)
+                        + slow.getOrDefault(host, 0)
+                        + (isSuspect(deployment, host, now) ? 1 : 0));
+    }
+
+    /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */
+    private boolean isSuspect(DeploymentState deployment, ProcessId process, long now) {
+        Host host = deployment.backoff().hasSuspects() ? hosts.find(process) : null;
+        return host != null
+                && host.isRemovable()
+                && deployment.backoff().doubt(deployment.id(), host, true, now) != null;
     }
 
     /** Whether a further replica waits for a new node, rather than join others that lack processors.  */
@@ -356,7 +370,10 @@ final class DeploymentReconciler {
         for (Replica replica : victims) {
             String reason = replica.flaw().isEmpty() ? why : "replaced: " + replica.flaw();
             if (replica.life() instanceof Running running) {
+                // A node that is to be retired is open again after a fail-over, until the planner has closed it.
                 boolean movesByChoice = replica.host().phase() == Phase.CLOSED
+                        || (replica.host().phase() == Phase.OPEN
+                                && replica.host().isRetiring())
                         || (replica.hasOutgrownHost() && replica.host().isRemovable());
                 boolean hasTime = movesByChoice && replica.flaw().isEmpty();
                 long deadline = hasTime ? Micros.NEVER : drainDeadline(deployment, replica.version(), now);

@@ -303,7 +303,11 @@ final class DeploymentState {
     }
 
     void reserve(List<ProcessId> hosts) {
-        reserved = hosts;
+        reserved = Stream.concat(reserved.stream(), hosts.stream()).toList();
+    }
+
+    void dropReserved() {
+        reserved = List.of();
     }
 
     /** The host for the next replica; null if none is reserved. */
@@ -496,6 +500,16 @@ final class DeploymentState {
             count += which.test(replica) ? 1 : 0;
         }
         return count;
+    }
+
+    /** Whether its replicas fail, as opposed to one having failed that is no longer needed. */
+    boolean isFailing() {
+        return !backoff.trouble().isEmpty()
+                && (backoff.quietAtMicros() != Micros.NEVER
+                        || count(replica -> replica.isRunning()
+                                        && isCurrent(replica)
+                                        && !replica.host().isVacated())
+                                < target());
     }
 
     /** Whether further replicas are of use only on hosts with free processors. Replacements and trials take any room. */

@@ -1,5 +1,7 @@
 package io.swell.controller.fleet;
 
+import static java.util.Objects.requireNonNull;
+
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -7,11 +9,14 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts and deployments at an instant, for the node planner.
@@ -43,7 +48,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     /**
      * One host.
      *
-     * @param refusedVersions of which no replica can start there
+     * @param refusedVersions by version, why its class cannot be used there
+     * @param doubts by version, if its replicas have failed there
      * @param use as measured
      */
     public record HostState(
@@ -54,7 +60,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             boolean reachable,
             ResourceAmounts resources,
             List<Held> replicas,
-            Set<String> refusedVersions,
+            Map<String, String> refusedVersions,
+            Map<String, Doubt> doubts,
             Optional<HostUse> use) {
 
         public boolean isUsedUp() {
@@ -63,14 +70,57 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
 
         /** Whether a replica starts or runs there. */
         public boolean serves() {
-            return replicas.stream().anyMatch(Held::serving);
+            for (Held replica : replicas) {
+                if (replica.serving()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Whether missing replicas of that version cannot count on its room. */
+        public boolean rejects(String version) {
+            return doubts(version)
+                    && (refusedVersions.containsKey(version)
+                            || requireNonNull(doubts.get(version)).isAcute());
+        }
+
+        /** Whether it rejects that version, or its replicas have failed there lately. */
+        public boolean doubts(String version) {
+            return (!refusedVersions.isEmpty() && refusedVersions.containsKey(version))
+                    || (!doubts.isEmpty() && doubts.containsKey(version));
+        }
+
+        /** Only for a version that it doubts. */
+        public String whyRejects(String version) {
+            String refusal = refusedVersions.get(version);
+            return refusal != null
+                    ? refusal
+                    : requireNonNull(doubts.get(version)).cause();
+        }
+
+        /** All versions that it rejects. */
+        public List<String> rejected() {
+            return refusedVersions.isEmpty() && doubts.isEmpty()
+                    ? List.of()
+                    : Stream.concat(refusedVersions.keySet().stream(), doubts.keySet().stream())
+                            .filter(this::rejects)
+                            .toList();
         }
     }
 
     /**
+     * Replicas of a deployment have failed on a host.
+     *
+     * @param isAcute whether they still do, as far as is known
+     * @param isNodesFault whether they have started on another node of its pool meanwhile
+     */
+    public record Doubt(DeploymentId deployment, String cause, boolean isAcute, boolean isNodesFault) {}
+
+    /**
      * A replica that takes room.
      *
-     * @param serving false if it drains or ends
+     * @param serving false if it drains or ends, or is only another attempt on a host that rejects it
      */
     public record Held(DeploymentId deployment, ResourceAmounts resources, boolean serving) {}
 
@@ -81,7 +131,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * @param needed replicas for which nodes are bought
      * @param placed replicas that start or run on open hosts
      * @param replacements further replicas that an update must start before it can drain old ones, and that found no room
-     * @param canMove whether its replicas may be replaced elsewhere now: no update or trial runs, and starts succeed
+     * @param canMove whether its replicas may be replaced elsewhere now: no update or trial runs, and no start hangs
+     * @param isFailing whether its starts fail, or its replicas crash soon after
      * @param lacksRoom whether a replica found no room
      * @param isStarved whether further replicas need a node whose processors are not used up
      * @param declared resources of one replica; more than it reserves while the deployment is quiet
@@ -95,6 +146,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             int placed,
             int replacements,
             boolean canMove,
+            boolean isFailing,
             boolean lacksRoom,
             boolean isStarved,
             ResourceAmounts declared,
@@ -112,8 +164,10 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             Predicate<DeploymentId> hasOwnReserve,
             long now) {
         List<Demand> demands = new ArrayList<>(deployments.size());
+        Map<Host, Map<String, Doubt>> doubts = new HashMap<>();
         for (DeploymentState deployment : deployments) {
             if (deployment.isDeployed() && deployment.hasTarget()) {
+                noteDoubts(deployment, hosts, doubts, now);
                 DeploymentId id = deployment.id();
                 demands.add(demand(deployment, needed.applyAsInt(id), hasOwnReserve.test(id), hosts, now));
                 ReplicaTemplate tried = deployment.tried();
@@ -124,19 +178,47 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         }
         return new FleetSnapshot(
                 hosts.all().stream()
-                        .map(host -> state(host, hosts.kindOf(host)))
+                        .map(host -> state(host, hosts.kindOf(host), doubts.getOrDefault(host, Map.of())))
                         .toList(),
                 demands,
                 hosts.haveAllReported());
     }
 
+    private static void noteDoubts(
+            DeploymentState deployment, Hosts hosts, Map<Host, Map<String, Doubt>> doubts, long now) {
+        if (deployment.backoff().hasSuspects()) {
+            boolean isFailing = deployment.isFailing();
+            for (Host host : hosts.all()) {
+                Doubt doubt = deployment.backoff().doubt(deployment.id(), host, isFailing, now);
+                if (doubt != null) {
+                    doubts.computeIfAbsent(host, first -> new HashMap<>())
+                            .put(deployment.template().version(), doubt);
+                }
+            }
+        }
+    }
+
+    private static boolean isAttempt(Replica replica, @Nullable Doubt doubt) {
+        return replica.isStarting() && doubt != null && doubt.isAcute();
+    }
+
     private static Demand demand(DeploymentState deployment, int needed, boolean hasOwnReserve, Hosts hosts, long now) {
-        int placed = deployment.placed();
+        boolean fails = deployment.isFailing();
+        int attempts = deployment.backoff().hasSuspects()
+                ? deployment.count(replica -> deployment.isCurrent(replica)
+                        && !replica.host().isVacated()
+                        && isAttempt(replica, deployment.backoff().doubt(deployment.id(), replica.host(), fails, now)))
+                : 0;
+        int placed = deployment.placed() - attempts;
         int outdated = deployment.count(replica -> replica.isServing() && deployment.isOutdated(replica));
         int ending = deployment.count(
                 replica -> !replica.isServing() && replica.host().takesReplicas());
-        boolean fails = !deployment.backoff().trouble().isEmpty();
-        int starting = deployment.count(Replica::isStarting);
+        int starting = deployment.count(Replica::isStarting) - attempts;
+        // Failing starts are tried one at a time, so one node is bought for them, unless only one host seems to be the
+        // cause.
+        boolean mayBeBroken = fails && !(deployment.backoff().blamesOneHost() && placed - starting > outdated);
+        int replacements =
+                Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending;
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
         ResourceAmounts declared = deployment.template().resources();
         // No node is bought for a quiet replica that no pool could hold once it is busy.
@@ -145,12 +227,11 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.id(),
                 deployment.template().version(),
                 isFullSize ? declared : deployment.reserved(deployment.template()),
-                fails ? Math.min(needed, placed - starting + 1) : needed, // failing starts are tried one at a time
+                mayBeBroken ? Math.min(needed, placed - starting + 1) : needed,
                 placed,
-                Math.max(
-                        0,
-                        Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending),
-                outdated == 0 && !fails && !isStuck && deployment.tried() == null,
+                Math.max(fails && outdated > 0 && starting == 0 && placed >= needed ? 1 : 0, replacements),
+                outdated == 0 && !isStuck && deployment.tried() == null,
+                fails,
                 deployment.pending() > 0,
                 deployment.needsOtherProcessors(hosts),
                 declared,
@@ -169,14 +250,18 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 false,
                 false,
                 false,
+                false,
                 tried.resources(),
                 false);
     }
 
-    private static HostState state(Host host, Kind kind) {
+    private static HostState state(Host host, Kind kind, Map<String, Doubt> doubts) {
         List<Held> held = new ArrayList<>(host.size());
         for (Replica replica : host.replicas()) {
-            held.add(new Held(replica.id().deployment(), replica.held(), replica.isServing()));
+            held.add(new Held(
+                    replica.id().deployment(),
+                    replica.held(),
+                    replica.isServing() && (doubts.isEmpty() || !isAttempt(replica, doubts.get(replica.version())))));
         }
         return new HostState(
                 host.id(),
@@ -187,6 +272,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 host.resources(),
                 held,
                 Hosts.refusedBy(host),
+                doubts,
                 Optional.ofNullable(host.use()));
     }
 }

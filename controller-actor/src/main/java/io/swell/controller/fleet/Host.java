@@ -29,7 +29,11 @@ final class Host {
     private @Nullable HostNode node;
     private @Nullable HostUse use;
     private boolean closed;
-    private boolean removable;
+    private boolean evicts;
+    /** Of its pool, if Swell may remove it. */
+    private @Nullable NodeSupply supply;
+
+    private long joinedMicros;
     private boolean reachable;
     private long sequence = HostChanges.EVERYTHING;
     private @Nullable Map<String, Double> free;
@@ -91,13 +95,32 @@ final class Host {
         return node == null;
     }
 
-    void setRemovable(boolean isRemovable) {
-        removable = isRemovable;
+    /** When this controller got its first report. */
+    long joinedMicros() {
+        return joinedMicros;
+    }
+
+    void setJoined(long micros) {
+        joinedMicros = micros;
+    }
+
+    /** @param pools null if Swell never removes it */
+    void setRemovableBy(@Nullable NodeSupply pools) {
+        supply = pools;
     }
 
     /** Whether it is in a pool and cannot run the controller. Replicas are packed on such hosts. */
     boolean isRemovable() {
-        return removable;
+        return supply != null;
+    }
+
+    boolean isRetiring() {
+        return supply != null && supply.isRetiring(id, node());
+    }
+
+    /** Whether it is removable, but its pool keeps it even if it is empty. */
+    boolean isKept() {
+        return supply != null && supply.keepsAllOf(node().pool());
     }
 
     void setUse(@Nullable HostUse measured) {
@@ -114,8 +137,14 @@ final class Host {
         return use != null && use.usedUp();
     }
 
-    void setClosed(boolean isClosed) {
+    void setClosed(boolean isClosed, boolean evictsReplicas) {
         closed = isClosed;
+        evicts = evictsReplicas;
+    }
+
+    /** Whether its replicas drain even if no replacement finds room. */
+    boolean mustEmpty() {
+        return leaving || evicts;
     }
 
     Phase phase() {

@@ -60,9 +60,9 @@ final class Hosts {
         return complete;
     }
 
-    /** Whether that holds now, without regard to the time. */
+    /** Whether that holds now. If no host is known to be a member, it does once the time to wait has passed. */
     boolean haveAllReported() {
-        return expected != null && expected.stream().allMatch(this::isAccountedFor);
+        return expected == null ? complete : expected.stream().allMatch(this::isAccountedFor);
     }
 
     /** Hosts that have reported or are expected to. */
@@ -90,12 +90,13 @@ final class Hosts {
         return mayRunController.contains(host.id()) ? Kind.MAY_RUN_CONTROLLER : Kind.PLAIN;
     }
 
-    /** The versions of which the host has said that they cannot start there. */
-    static Set<String> refusedBy(Host host) {
-        return host.unable().entrySet().stream()
-                .filter(version -> !version.getValue().equals(UNCHECKED))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+    /** By version, why the host has said that its replicas cannot start there. */
+    static Map<String, String> refusedBy(Host host) {
+        return host.unable().isEmpty()
+                ? Map.of()
+                : host.unable().entrySet().stream()
+                        .filter(version -> !version.getValue().equals(UNCHECKED))
+                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     boolean wasComplete() {

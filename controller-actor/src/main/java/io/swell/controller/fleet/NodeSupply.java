@@ -1,6 +1,8 @@
 package io.swell.controller.fleet;
 
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostNode;
 
 /** What the fleet must know of the node pools. The defaults describe a cluster without one. */
 public interface NodeSupply {
@@ -8,6 +10,16 @@ public interface NodeSupply {
     NodeSupply NONE = new NodeSupply() {};
 
     default boolean isPool(String name) {
+        return false;
+    }
+
+    /** Whether the node is to be retired, so that it should get no replica that has room elsewhere. */
+    default boolean isRetiring(ProcessId process, HostNode node) {
+        return false;
+    }
+
+    /** Whether the pool is at its minimum, so that its nodes are paid for even if they are empty. */
+    default boolean keepsAllOf(String pool) {
         return false;
     }
 

@@ -147,7 +147,7 @@ final class Observations {
             long ran = before instanceof Running running ? now - running.sinceMicros() : 0;
             deployment.backoff().crashed(replica, ran, detail, now);
         } else if (before instanceof Starting) {
-            deployment.backoff().started(now);
+            deployment.backoff().started(replica.host(), now);
         }
     }
 

@@ -3,14 +3,11 @@ package io.swell.controller.fleet;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.TreeMap;
 
-/** The rule by which replicas fill nodes. {@link Placement} follows it with real replicas, and the node planner with future ones. */
+/** What fits on a node, for {@link Placement} and for the node planner. */
 public final class Packing {
 
     /** Amounts closer than this, relative to what the node has, are equal: ten times 0.1 fits into 1. */
     private static final double TOLERANCE = 1e-9;
-
-    private static final int ROOM_BITS = 40;
-    private static final double ROOM_STEPS = 1_024;
 
     private Packing() {}
 
@@ -31,18 +28,5 @@ public final class Packing {
             kinds += name.equals("cpu") || name.equals("memory") ? 0 : 1;
         }
         return kinds;
-    }
-
-    /**
-     * Ranks a node that Swell may remove, and that has room for a replica: the lowest rank gets it. First come nodes without scarce
-     * resources that the replica would leave unused, then those that have replicas anyway, then those without the deployment's only
-     * other replica, then the fullest.
-     *
-     * @param room how many such replicas would fit
-     * @return not negative
-     */
-    public static long rank(int unusedScarceKinds, boolean isEmpty, boolean hasOnlyOtherReplica, double room) {
-        long kind = 4L * unusedScarceKinds + (isEmpty ? 2 : 0) + (hasOnlyOtherReplica ? 1 : 0);
-        return (kind << ROOM_BITS) + Math.min((1L << ROOM_BITS) - 1, (long) (Math.max(0, room) * ROOM_STEPS));
     }
 }

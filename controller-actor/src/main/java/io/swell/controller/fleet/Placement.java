@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
@@ -13,37 +14,27 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses hosts for new replicas of one deployment. Of the hosts that can be reached, do not leave and have room, it
- * takes the one with the fewest recent failed or long starts of the deployment: a broken host is also the emptiest one,
- * which would be chosen for ever. Hosts whose processors are used up come last. Then the zone with the fewest of its replicas
- * is taken. Within it first come hosts that stay anyway, over which replicas are spread: the one with the
- * fewest of its replicas, then with most room, then the first in order. Nodes of pools come last, by {@link Packing}.
- */
+/** Chooses hosts for new replicas of one deployment, by {@link HostRank}, among those that can be reached, do not leave and have room. */
 final class Placement {
 
     private final List<Host> candidates;
     private final ResourceAmounts need;
     private final Map<ProcessId, Integer> replicas = new HashMap<>();
     private final Map<String, Integer> inZones = new HashMap<>();
-    private final Comparator<Host> order;
+    private final ToIntFunction<ProcessId> failuresOn;
 
     Placement(
             Collection<Host> hosts,
             ResourceAmounts need,
             Collection<Replica> placed,
             ToIntFunction<ProcessId> failuresOn) {
-        this.candidates = hosts.stream().filter(Host::takesReplicas).toList();
+        this.candidates = hosts.stream()
+                .filter(Host::takesReplicas)
+                .sorted(Comparator.comparing(Host::id))
+                .toList();
         this.need = need;
         placed.forEach(replica -> count(replica.host()));
-        this.order = Comparator.<Host>comparingInt(host -> failuresOn.applyAsInt(host.id()))
-                .thenComparing(Host::isUsedUp)
-                .thenComparingInt(this::zoneRank)
-                .thenComparingLong(host -> host.isRemovable() ? packingRank(host) : -1)
-                .thenComparingInt(host -> replicas.getOrDefault(host.id(), 0))
-                .thenComparing(Comparator.comparingDouble((Host host) -> host.roomFor(need))
-                        .reversed())
-                .thenComparing(Host::id);
+        this.failuresOn = failuresOn;
     }
 
     private void count(Host host) {
@@ -51,23 +42,17 @@ final class Placement {
         inZones.merge(host.node().zone(), 1, Integer::sum);
     }
 
-    /** A zone is no reason to keep a node with scarce resources that the replica would leave unused. */
-    private int zoneRank(Host host) {
-        boolean isWasted = host.isRemovable()
-                && !need.amounts().isEmpty()
-                && Packing.scarceKinds(host.resources()) > Packing.scarceKinds(need);
-        return isWasted ? Integer.MAX_VALUE : inZones.getOrDefault(host.node().zone(), 0);
-    }
-
-    /** Replicas that declare no resources are spread, since all of them would fit on one node. */
-    private long packingRank(Host host) {
-        if (need.amounts().isEmpty()) {
-            return 0;
-        }
-        return Packing.rank(
+    private HostRank rank(Host host) {
+        return new HostRank(
+                failuresOn.applyAsInt(host.id()),
+                host.isRetiring(),
+                host.isUsedUp(),
+                Tenure.of(host.isRemovable(), host.isRemovable() && (host.serves() || host.isKept())),
+                !need.amounts().isEmpty(),
                 Packing.scarceKinds(host.resources()) - Packing.scarceKinds(need),
-                !host.serves(),
-                replicas.size() == 1 && replicas.getOrDefault(host.id(), 0) == 1,
+                inZones.getOrDefault(host.node().zone(), 0),
+                replicas.getOrDefault(host.id(), 0),
+                replicas.size() == 1 && replicas.containsKey(host.id()),
                 host.roomFor(need));
     }
 
@@ -76,15 +61,24 @@ final class Placement {
         return choose(null);
     }
 
-    /** @param reserved the host that the node planner has chosen for the replica; null for none */
+    /** @param reserved the host that the node planner has chosen by the same rule, with all replicas of a node in view; null for none */
     Optional<Host> choose(@Nullable ProcessId reserved) {
-        Optional<Host> chosen = candidates.stream()
-                .filter(host -> host.hasRoomFor(need))
-                .min(
-                        reserved == null
-                                ? order
-                                : Comparator.comparing((Host host) -> !host.id().equals(reserved))
-                                        .thenComparing(order));
+        Host best = null;
+        HostRank bestRank = null;
+        for (Host host : candidates) {
+            if (host.hasRoomFor(need)) {
+                if (host.id().equals(reserved)) {
+                    best = host;
+                    break;
+                }
+                HostRank rank = rank(host);
+                if (bestRank == null || rank.compareTo(bestRank) < 0) {
+                    best = host;
+                    bestRank = rank;
+                }
+            }
+        }
+        Optional<Host> chosen = Optional.ofNullable(best);
         chosen.ifPresent(this::count);
         return chosen;
     }

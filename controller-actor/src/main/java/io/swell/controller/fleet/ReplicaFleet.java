@@ -188,21 +188,22 @@ public final class ReplicaFleet {
      * The host gets no more replicas. Its own are replaced, and then drain without a deadline.
      *
      * @param destinations by deployment, a host with room for each replacement
+     * @param evicts whether they also drain if no replacement finds room and no node can be added
      */
-    public void close(ProcessId process, Map<DeploymentId, List<ProcessId>> destinations) {
+    public void close(ProcessId process, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts) {
         destinations.forEach((deployment, to) -> state(deployment).reserve(to));
-        setClosed(process, true);
+        setClosed(process, true, evicts);
     }
 
     /** The host takes replicas again, and keeps those that do not drain yet. */
     public void open(ProcessId process) {
-        setClosed(process, false);
+        setClosed(process, false, false);
     }
 
-    private void setClosed(ProcessId process, boolean isClosed) {
+    private void setClosed(ProcessId process, boolean isClosed, boolean evicts) {
         Host host = hosts.find(process);
         if (host != null) {
-            host.setClosed(isClosed);
+            host.setClosed(isClosed, evicts);
             touchAllOn(host);
             attention.touchUnplaced();
         }
@@ -267,21 +268,36 @@ public final class ReplicaFleet {
     }
 
     private void take(HostChanges changes) {
-        if (hosts.wasComplete() && !hosts.hasReported(changes.host())) {
-            spreading.hostJoined(latestMicros);
+        boolean hasJoined = !hosts.hasReported(changes.host());
+        if (hosts.wasComplete() && hasJoined) {
+            spreading.hostsChanged(latestMicros);
         }
         Host host = hosts.reported(changes.host());
         boolean isNews = host.accept(changes);
         observations.fold(host, changes, latestMicros);
         if (isNews) {
             hostNews++;
-            host.setRemovable(hosts.kindOf(host) == Kind.PLAIN
-                    && hosts.supply().isPool(host.node().pool()));
+            boolean isRemovable = hosts.kindOf(host) == Kind.PLAIN
+                    && hosts.supply().isPool(host.node().pool());
+            host.setRemovableBy(isRemovable ? hosts.supply() : null);
             touchAllOn(host);
             attention.touchUnplaced();
             touchAllIfLargestChanged();
         }
+        if (hasJoined) {
+            host.setJoined(latestMicros);
+            retryOn(host);
+        }
         settle();
+    }
+
+    /** A new node of a pool may have been ordered for replicas that fail elsewhere, so they do not wait for their next attempt. */
+    private void retryOn(Host host) {
+        if (host.isRemovable()) {
+            deployments.values().stream()
+                    .filter(each -> each.backoff().endPause(latestMicros))
+                    .forEach(each -> attention.touch(each.id()));
+        }
     }
 
     /** Plans again the replicas that fitted on no host, after the hosts' resources changed. */
@@ -323,6 +339,9 @@ public final class ReplicaFleet {
         Host host = hosts.remove(process);
         hostNews++;
         if (host != null) {
+            if (host.isKept()) {
+                spreading.hostsChanged(latestMicros); // its pool has reached its minimum
+            }
             for (Replica replica : host.replicas()) {
                 state(replica.id().deployment()).forget(replica);
                 attention.touch(replica.id().deployment());
@@ -373,7 +392,7 @@ public final class ReplicaFleet {
     }
 
     private void finish(DeploymentState deployment, OrderBook orders) {
-        deployment.reserve(List.of());
+        deployment.dropReserved();
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiryEndsMicros(timing.orderTimeoutMicros()));

@@ -81,7 +81,7 @@ final class RollingUpdate {
     }
 
     /**
-     * Replicas on hosts that leave or are closed, if they have been replaced. Those on hosts that leave come first, and also go if
+     * Replicas on hosts that leave or are closed, if they have been replaced. Those on hosts that must empty come first, and also go if
      * there is no room elsewhere and no node can be added.
      */
     static List<Replica> replaced(DeploymentState deployment, Census census, Hosts hosts) {
@@ -90,7 +90,7 @@ final class RollingUpdate {
                 ? List.of()
                 : VictimOrder.rank(deployment.replicas(r -> r.isRunning() && r.mustMove() && !deployment.isTried(r)))
                         .stream()
-                        .sorted(Comparator.comparing(replica -> !replica.host().isLeaving()))
+                        .sorted(Comparator.comparing(replica -> !replica.host().mustEmpty()))
                         .limit(count)
                         .toList();
     }
@@ -104,7 +104,7 @@ final class RollingUpdate {
         if (awaitsNode(deployment, hosts)) {
             return replaced;
         }
-        int ending = deployment.count(r -> r.isRunning() && r.host().isLeaving() && !deployment.isTried(r));
+        int ending = deployment.count(r -> r.isRunning() && r.host().mustEmpty() && !deployment.isTried(r));
         return Math.max(replaced, ending - Math.max(0, awaited - deployment.pending()));
     }
 

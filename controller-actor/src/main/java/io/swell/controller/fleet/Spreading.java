@@ -23,7 +23,7 @@ final class Spreading {
     private final Set<DeploymentId> moving = new HashSet<>();
     private long dueMicros = Micros.NEVER;
 
-    void hostJoined(long now) {
+    void hostsChanged(long now) {
         dueMicros = Micros.after(now, CALM_MICROS);
     }
 

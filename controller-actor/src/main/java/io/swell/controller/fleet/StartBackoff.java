@@ -1,9 +1,12 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.fleet.FleetSnapshot.Doubt;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays starts after failures. Failed starts in a row and early crashes each raise the delay: {@code min · 2^(round -
@@ -22,6 +25,9 @@ final class StartBackoff {
     /** Empty and shared while nothing has failed, to save memory. */
     private Map<ProcessId, Integer> failuresByHost = Map.of();
 
+    /** Null while nothing has failed. */
+    private @Nullable Suspects suspects;
+
     private int failedStarts;
     private int crashes;
     private int rounds;
@@ -37,18 +43,21 @@ final class StartBackoff {
 
     void startFailed(Replica replica, String detail, long now) {
         failedStarts++;
-        failed(replica, detail, now);
+        failed(replica, false, detail, now);
     }
 
     /** @param ranMicros a replica that ran for a stable time is replaced at once and does not count as a failure */
     void crashed(Replica replica, long ranMicros, String detail, long now) {
         if (ranMicros < timing.stableMicros()) {
             crashes++;
-            failed(replica, detail, now);
+            failed(replica, true, detail, now);
         }
     }
 
-    void started(long now) {
+    void started(Host host, long now) {
+        if (suspects != null) {
+            suspects.started(host, now);
+        }
         failedStarts = 0;
         if (crashes == 0) {
             rounds = 0;
@@ -68,15 +77,23 @@ final class StartBackoff {
             return;
         }
         quietAtMicros = starting ? Micros.after(now, timing.stableMicros()) : Micros.NEVER;
+        if (!starting && suspects != null) {
+            suspects.forgetCrashes();
+        }
         if (!starting && failedStarts > 0) {
             crashes = 0;
         } else if (!starting) {
-            reset();
+            forgetFailures();
         }
     }
 
     /** Resets all failures, for new code or configuration. */
     void reset() {
+        suspects = null;
+        forgetFailures();
+    }
+
+    private void forgetFailures() {
         failedStarts = 0;
         crashes = 0;
         rounds = 0;
@@ -91,6 +108,32 @@ final class StartBackoff {
         if (failuresByHost.containsKey(host)) {
             failuresByHost.remove(host);
         }
+        if (suspects != null) {
+            suspects.hostGone(host);
+            suspects = suspects.isEmpty() && failedStarts == 0 ? null : suspects;
+        }
+    }
+
+    /** Lets the next start begin now. Returns whether it had to wait. */
+    boolean endPause(long now) {
+        boolean waited = now < notBeforeMicros;
+        notBeforeMicros = Math.min(notBeforeMicros, now);
+        return waited;
+    }
+
+    boolean hasSuspects() {
+        return suspects != null;
+    }
+
+    /** Whether all recent failures were on one host. */
+    boolean blamesOneHost() {
+        return suspects != null && suspects.isOneHost();
+    }
+
+    /** Null unless the deployment's replicas have failed on that host. */
+    @Nullable
+    Doubt doubt(DeploymentId deployment, Host host, boolean isFailing, long now) {
+        return suspects == null ? null : suspects.of(deployment, host, isFailing ? rounds : 0, now);
     }
 
     /**
@@ -138,7 +181,9 @@ final class StartBackoff {
                 : counted(crashes, "replica", "replicas") + " failed soon after the start, the last " + cause;
     }
 
-    private void failed(Replica replica, String detail, long now) {
+    private void failed(Replica replica, boolean isCrash, String detail, long now) {
+        suspects = suspects == null ? new Suspects() : suspects;
+        suspects.failed(replica.host(), isCrash, detail, now);
         if (failuresByHost.isEmpty()) {
             failuresByHost = new HashMap<>(2);
         }

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Which replicas go first when there are too many: those still starting (no request uses them), then those on hosts
- * that cannot be reached, then those that hang, then those of the most crowded zone,
+ * that cannot be reached, then those that hang, then those on nodes that are to be retired, then those of the most crowded zone,
  * then those with the fewest requests that a drain might lose, then those on
  * the emptiest node of a pool (so that it can go), then those on the most crowded host (what is left stays spread), then the newest.
  */
@@ -38,8 +38,8 @@ final class VictimOrder {
             levels.put(replica, left.merge(replica.host().id(), -1, Integer::sum));
         }
         Map<Host, Double> fills = new HashMap<>();
-        Comparator<Host> emptiestFirst = Comparator.comparing((Host host) -> !host.isRemovable())
-                .thenComparing((one, other) -> one.isRemovable() ? compareFills(one, other, fills) : 0);
+        Comparator<Host> emptiestFirst = Comparator.comparing((Host host) -> !mayGo(host))
+                .thenComparing((one, other) -> mayGo(one) ? compareFills(one, other, fills) : 0);
         return spreadOverZones(replicas.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
@@ -63,9 +63,14 @@ final class VictimOrder {
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
                         .thenComparing(VictimOrder::works)
+                        .thenComparing(replica -> !replica.host().isRetiring())
                         .thenComparing(
                                 Comparator.<Replica>comparingInt(levels::get).reversed()))
                 .toList();
+    }
+
+    private static boolean mayGo(Host host) {
+        return host.isRemovable() && !host.isKept();
     }
 
     /** Of equally full nodes, all deployments empty the same one. */

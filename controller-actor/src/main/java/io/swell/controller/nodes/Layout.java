@@ -6,9 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
-import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Room.Shapes;
 import io.swell.shared.id.DeploymentId;
@@ -22,11 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds room for the replicas that are missing, on paper: on open nodes, then on closed ones, then on those that are ordered, and
  * then on new nodes of the cheapest pool that fits. It changes neither the fleet nor a pool.
+ *
+ * <p>Only credible room counts. Nodes are ordered beside one that is overdue or lost, beside an order that the provider cannot fill,
+ * and beside a node that {@link Room#rejects rejects} the replicas.
  */
 final class Layout {
 
@@ -39,6 +41,9 @@ final class Layout {
         final String purpose;
 
         int count;
+
+        /** False for spare room. */
+        boolean areReplicas;
 
         /** Whether nodes whose processors are used up are of no use to them. */
         boolean isStarved;
@@ -57,7 +62,10 @@ final class Layout {
         /** An empty node, which takes nothing: it only says what would fit. */
         final Room sample;
 
+        /** Ordered, and expected in time. */
         final List<Room> coming = new ArrayList<>();
+        /** Overdue, lost, or not to be had. They are planned with only if nothing can be ordered beside them. */
+        final List<Room> doubtful = new ArrayList<>();
         /** To be ordered now. */
         final List<Room> added = new ArrayList<>();
         /** Needed, but the pool may not order them. */
@@ -70,17 +78,29 @@ final class Layout {
             this.headroom = headroom;
         }
 
-        boolean mayAdd() {
-            return added.size() < headroom;
+        boolean mayAdd(int nodes) {
+            return added.size() + nodes <= headroom;
         }
 
-        int unneededComing() {
-            return (int)
-                    coming.stream().filter(room -> room.neededFor.isEmpty()).count();
+        List<Room> expected() {
+            return Stream.concat(coming.stream(), added.stream()).toList();
+        }
+
+        int unneededOrders() {
+            return (int) Stream.concat(coming.stream(), doubtful.stream())
+                    .filter(room -> room.neededFor.isEmpty())
+                    .count();
+        }
+
+        /** Whether spare room or the pool's minimum is planned on a node that has not joined. */
+        boolean awaitsReserve(boolean evenIfDenied) {
+            return Stream.of(coming, doubtful, added, evenIfDenied ? denied : List.<Room>of())
+                    .flatMap(List::stream)
+                    .anyMatch(room -> room.holdsReserve);
         }
     }
 
-    /** @param version empty if no node refuses it, so that thousands of deployments are placed together */
+    /** @param version empty if no node rejects it, so that thousands of deployments are placed together */
     private record Alike(Shape shape, String version, boolean isStarved) {}
 
     /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
@@ -98,21 +118,23 @@ final class Layout {
     private final List<Room> closed = new ArrayList<>();
     private final Map<Pool, Growth> growths = new LinkedHashMap<>();
     private final List<Demand> misfits = new ArrayList<>();
+    private final long now;
+    private @Nullable Spread spread;
 
     Layout(FleetSnapshot fleet, Map<String, Pool> pools, long now) {
+        this.now = now;
         fleet.deployments().forEach(demand -> demands.putIfAbsent(demand.deployment(), demand));
         for (HostState host : fleet.hosts()) {
             Pool pool = pools.get(host.node().pool());
-            Room room = new Room(shapes.of(host.resources()), host.refusedVersions(), host, pool);
+            Room room = new Room(shapes, host.resources(), host, pool);
             for (Held replica : host.replicas()) {
                 room.take(shapes.of(replica.resources()), 1);
-                room.serves |= replica.serving();
             }
             all.add(room);
             if (host.reachable() && (pool == null || !pool.isGoing(host))) {
                 if (host.phase() == Phase.OPEN) {
                     open.add(room);
-                } else if (host.phase() == Phase.CLOSED) {
+                } else if (host.phase() == Phase.CLOSED && (room.mark == null || !room.mark.isBinding())) {
                     closed.add(room);
                 }
             }
@@ -122,12 +144,38 @@ final class Layout {
             for (int i = pool.coming(); i > 0; i--) {
                 growth.coming.add(emptyNode(pool));
             }
+            for (int i = pool.doubtful(); i > 0; i--) {
+                growth.doubtful.add(emptyNode(pool));
+            }
             growths.put(pool, growth);
         }
     }
 
-    private Room emptyNode(Pool pool) {
-        return new Room(shapes.of(pool.size()), pool.refusedVersions(), null, pool);
+    Room emptyNode(Pool pool) {
+        return new Room(shapes, pool.size(), null, pool);
+    }
+
+    /** Has one more node of the pool ordered. */
+    Room order(Pool pool) {
+        Room room = emptyNode(pool);
+        growth(pool).added.add(room);
+        return room;
+    }
+
+    /** Null unless the host takes replicas. */
+    @Nullable
+    Room openRoomOf(HostState host) {
+        return open.stream()
+                .filter(room -> room.member().process().equals(host.process()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    Spread spread() {
+        if (spread == null) {
+            spread = new Spread(open);
+        }
+        return spread;
     }
 
     Growth growth(Pool pool) {
@@ -141,21 +189,21 @@ final class Layout {
 
     /** Places the missing replicas of all deployments, those that need scarce resources or much room first. */
     void placeMissing(List<Demand> deployments) {
-        closed.stream().filter(this::cannotEmpty).toList().forEach(this::reopen);
+        closed.stream().filter(this::staysAfterAll).toList().forEach(this::reopen);
         Map<DeploymentId, Integer> kept = new HashMap<>();
         reopened.stream()
-                .flatMap(room -> requireNonNull(room.host).replicas().stream())
+                .flatMap(room -> room.member().replicas().stream())
                 .filter(Held::serving)
                 .forEach(replica -> kept.merge(replica.deployment(), 1, Integer::sum));
-        Set<String> refused = new HashSet<>();
-        all.forEach(room -> refused.addAll(requireNonNull(room.host).refusedVersions()));
-        growths.keySet().forEach(pool -> refused.addAll(pool.refusedVersions()));
+        Set<String> rejected = new HashSet<>();
+        all.forEach(room -> rejected.addAll(room.member().rejected()));
+        growths.keySet().forEach(pool -> rejected.addAll(pool.rejections.versions()));
         Map<Alike, List<Demand>> groups = new LinkedHashMap<>();
         for (Demand demand : deployments) {
             if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
                 Alike kind = new Alike(
                         shapes.of(demand.resources()),
-                        refused.contains(demand.version()) ? demand.version() : "",
+                        rejected.contains(demand.version()) ? demand.version() : "",
                         demand.isStarved());
                 groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
             }
@@ -169,6 +217,7 @@ final class Layout {
             Missing missing =
                     new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
             List<Pool> pools = poolsFor(kind.shape(), kind.version());
+            missing.areReplicas = true;
             missing.isStarved = kind.isStarved() && !pools.isEmpty();
             if (!place(missing, pools)) {
                 misfits.addAll(group);
@@ -188,12 +237,14 @@ final class Layout {
                 .orElse(0);
     }
 
-    /** Whether a replica of a closed node waits for a replacement that has no room, or does not start. */
-    private boolean cannotEmpty(Room room) {
-        return requireNonNull(room.host).replicas().stream()
-                .filter(Held::serving)
-                .map(replica -> demands.get(replica.deployment()))
-                .anyMatch(demand -> demand != null && (demand.lacksRoom() || !demand.canMove()));
+    /** Whether the reason to close the node is gone, or a replica waits for a replacement that has no room or does not start. */
+    private boolean staysAfterAll(Room room) {
+        return (room.pool != null && room.pool.retirements.isReleased(room.member()))
+                || room.member().replicas().stream()
+                        .filter(Held::serving)
+                        .map(replica -> demands.get(replica.deployment()))
+                        .anyMatch(demand ->
+                                demand != null && (demand.lacksRoom() || !demand.canMove() || demand.isFailing()));
     }
 
     private void reopen(Room room) {
@@ -213,47 +264,87 @@ final class Layout {
         fill(
                 missing.isStarved
                         ? open.stream()
-                                .filter(room -> !requireNonNull(room.host).isUsedUp())
+                                .filter(room -> !room.member().isUsedUp())
                                 .toList()
                         : open,
                 missing);
         while (missing.count > 0) {
-            Room room = best(closed, missing.shape, missing.version, null);
+            Room room = best(closed, missing);
             if (room == null) {
                 break;
             }
             reopen(room);
             fill(List.of(room), missing);
         }
-        for (Pool pool : pools) {
-            fill(growth(pool).coming, missing);
-            fill(growth(pool).added, missing);
+        if (missing.count > 0 && missing.areReplicas) {
+            keepForAttempts(missing);
         }
-        while (missing.count > 0 && !pools.isEmpty()) {
-            Optional<Pool> able = cheapest(
-                    pools.stream().filter(pool -> growth(pool).mayAdd()).toList(), missing);
-            if (able.isEmpty()) {
-                deny(cheapest(pools, missing).orElseThrow(), missing);
-            } else {
-                add(able.get(), growth(able.get()).added, missing);
-            }
+        List<Pool> willing =
+                pools.stream().filter(pool -> !pauses(pool, missing.version)).toList();
+        for (Pool pool : missing.count > 0 ? pools : List.<Pool>of()) {
+            fill(growth(pool).expected(), missing);
+        }
+        grow(willing.stream().filter(pool -> !pool.hasRunOut(now)).toList(), missing);
+        grow(willing, missing);
+        willing.forEach(pool -> fill(growth(pool).doubtful, missing));
+        if (missing.count > 0 && !willing.isEmpty()) {
+            willing.forEach(pool -> giveUpUseless(pool, missing));
+            deny(cheapest(willing, missing).orElseThrow(), missing);
         }
         return missing.count == 0;
+    }
+
+    private void grow(List<Pool> pools, Missing missing) {
+        while (missing.count > 0) {
+            Optional<Pool> able = cheapest(
+                    pools.stream().filter(pool -> growth(pool).mayAdd(1)).toList(), missing);
+            if (able.isEmpty()) {
+                return;
+            }
+            fill(List.of(order(able.get())), missing);
+        }
+    }
+
+    /** The cause of failed starts may pass, so until there is credible room the fleet needs one node on which to try again. */
+    private void keepForAttempts(Missing missing) {
+        open.stream()
+                .filter(room -> room.rejects(missing.version)
+                        && !room.member().refusedVersions().containsKey(missing.version))
+                .filter(room -> !room.member().serves() || room.roomFor(missing.shape) >= 1)
+                .max(Comparator.comparing(room -> room.member().serves()))
+                .ifPresent(room -> room.neededFor = "further attempts to start " + missing.purpose);
+    }
+
+    /** At its maximum, a pool can only try a new node in place of an empty one. Half a start's time tells a fault from a hiccup. */
+    private void giveUpUseless(Pool pool, Missing missing) {
+        if (missing.areReplicas
+                && pool.isAtMaximum()
+                && !pool.isShrinking()
+                && pool.rejections.lastedMicros(missing.version, now) >= pool.startTimes.usualMicros() / 2) {
+            open.stream()
+                    .filter(room -> room.pool == pool && !room.serves && room.rejects(missing.version))
+                    .findFirst()
+                    .ifPresent(room -> pool.retirements.markUseless(
+                            room.member(),
+                            missing.purpose + " do not start here: "
+                                    + Roster.shortened(room.member().whyRejects(missing.version))));
+        }
+    }
+
+    /** Whether the pool orders no node for that version now, since its replicas have failed on new nodes too. */
+    boolean pauses(Pool pool, String version) {
+        return pool.rejections.isPaused(version, now);
     }
 
     private void deny(Pool pool, Missing missing) {
         List<Room> denied = growth(pool).denied;
         fill(denied, missing);
         while (missing.count > 0 && denied.size() < MOST_DENIED) {
-            add(pool, denied, missing);
+            Room room = emptyNode(pool);
+            denied.add(room);
+            fill(List.of(room), missing);
         }
         missing.count = 0;
-    }
-
-    private void add(Pool pool, List<Room> to, Missing missing) {
-        Room room = emptyNode(pool);
-        to.add(room);
-        fill(List.of(room), missing);
     }
 
     /** Reopens closed nodes and orders new ones until the pool has this many, even if no replica needs them. */
@@ -267,20 +358,34 @@ final class Layout {
                 lacking--;
             }
         }
-        growth.coming.stream().limit(Math.max(0, lacking)).forEach(room -> room.neededFor = purpose);
-        for (int i = growth.coming.size() + growth.added.size() + growth.denied.size(); i < lacking; i++) {
-            (growth.mayAdd() ? growth.added : growth.denied).add(emptyNode(pool));
+        if (lacking <= 0) {
+            return;
+        }
+        List<Room> future = new ArrayList<>(growth.expected());
+        while (future.size() < lacking && growth.mayAdd(1)) {
+            future.add(order(pool));
+        }
+        future.addAll(growth.doubtful);
+        future.addAll(growth.denied);
+        while (future.size() < lacking) {
+            Room room = emptyNode(pool);
+            growth.denied.add(room);
+            future.add(room);
+        }
+        for (Room room : future.subList(0, lacking)) {
+            room.neededFor = purpose;
+            room.holdsReserve = true;
         }
     }
 
-    /** The pools whose nodes fit the replica and have the fewest scarce resources that it would leave unused. */
+    /** The pools whose nodes fit the replica, may have its class, and have the fewest scarce resources that it would leave unused. */
     List<Pool> poolsFor(Shape shape, String version) {
         List<Pool> fitting = new ArrayList<>();
         int fewest = Integer.MAX_VALUE;
         for (Map.Entry<Pool, Growth> each : growths.entrySet()) {
             Room sample = each.getValue().sample;
             int unused = sample.unusedScarceKinds(shape);
-            if (sample.roomFor(shape) >= 1 && !sample.refuses(version) && unused <= fewest) {
+            if (sample.roomFor(shape) >= 1 && !each.getKey().rejections.lacksClass(version, now) && unused <= fewest) {
                 if (unused < fewest) {
                     fitting.clear();
                 }
@@ -306,39 +411,23 @@ final class Layout {
 
     private static void fill(List<Room> rooms, Missing missing) {
         while (missing.count > 0) {
-            Room room = best(rooms, missing.shape, missing.version, null);
+            Room room = best(rooms, missing);
             if (room == null) {
                 return;
             }
             int taken = Math.min(missing.count, (int) room.roomFor(missing.shape));
             room.take(missing.shape, taken);
+            room.planned.add(new Room.Planned(missing.shape, missing.version, taken));
             room.serves = true;
+            room.holdsReserve |= !missing.areReplicas;
             room.neededFor = room.neededFor.isEmpty() ? missing.purpose : room.neededFor;
             missing.count -= taken;
         }
     }
 
-    /**
-     * The room that {@link Packing} chooses, after those of nodes that stay anyway; null if none fits.
-     *
-     * @param twin has the deployment's only other replica; null for none
-     */
-    static @Nullable Room best(List<Room> rooms, Shape shape, String version, @Nullable Room twin) {
-        Room best = null;
-        long bestRank = Long.MAX_VALUE;
-        for (Room room : rooms) {
-            double fitting = room.roomFor(shape);
-            if (fitting >= 1 && !room.refuses(version)) {
-                boolean stays = room.pool == null || (room.host != null && room.host.kind() != Kind.PLAIN);
-                long rank = Packing.rank(room.unusedScarceKinds(shape), !room.serves, room == twin, fitting)
-                        + (stays ? Long.MIN_VALUE : 0);
-                if (rank < bestRank) {
-                    best = room;
-                    bestRank = rank;
-                }
-            }
-        }
-        return best;
+    /** Replicas of many deployments are placed together, so their spread is left to the fleet. */
+    private static @Nullable Room best(List<Room> rooms, Missing missing) {
+        return Room.best(rooms, missing.shape, Spread.Counts.NONE, room -> !room.rejects(missing.version));
     }
 
     /** The shapes of all replicas that could be asked for. */

@@ -13,8 +13,10 @@ public sealed interface NodeCommand {
      * For the fleet: replace the host's replicas elsewhere.
      *
      * @param destinations by deployment, a host with room for each replacement
+     * @param evicts whether replicas drain even if no replacement finds room
      */
-    record Close(ProcessId host, Map<DeploymentId, List<ProcessId>> destinations) implements NodeCommand {}
+    record Close(ProcessId host, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts)
+            implements NodeCommand {}
 
     /** For the fleet: the room of a closed host is needed after all. */
     record Open(ProcessId host) implements NodeCommand {}

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.NodeSupply;
 import io.swell.controller.nodes.Consolidation.Surplus;
@@ -15,24 +14,31 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.hosts.HostNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes the pools add and remove. A plan has four steps:
+ * Decides which nodes the pools add and remove. A plan has these steps:
  *
  * <pre>
- * which nodes exist, and which are on their way?       {@link Roster}
- * where do missing replicas and the spare room go?     {@link Layout}, {@link SpareRoom}
+ * which nodes exist, and which are on their way?       {@link Roster}, {@link Strangers}
+ * which must go, though their room is needed?          {@link Retirements}
+ * where do missing replicas go?                        {@link Layout}
+ * where do the replicas of those nodes go?             {@link Replacements}, {@link Relocation}
+ * which room stays free?                               {@link SpareRoom}
  * which nodes can the others do without?               {@link Consolidation}
+ * would other nodes be cheaper?                        {@link Exchange}
  * what follows for fleet, hosts and providers?         {@link Pool}, {@link ProviderLine}
  * </pre>
  *
@@ -41,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodePlanner implements NodeSupply {
 
     private final Map<String, Pool> pools = new TreeMap<>();
-    /** Members that name no pool, and when each was first seen. */
-    private final Map<ProcessId, Long> anonymous = new HashMap<>();
+    private final Strangers strangers = new Strangers();
+    private final Exchange exchange = new Exchange();
 
     private @Nullable Plan latest;
     private boolean isEnding;
@@ -62,56 +68,74 @@ public final class NodePlanner implements NodeSupply {
         Layout layout = new Layout(fleet, pools, now);
         Set<Shape> shapes = layout.shapesInUse();
         pools.values().forEach(pool -> pool.ledger.count(pool, layout, shapes, now));
+        String hold = whyNoneIsRemoved(fleet, hasWatched);
+        Replacements replacements = new Replacements(layout, pools.values(), now);
         if (!isEnding) {
             layout.placeMissing(fleet.deployments());
+            replacements.findRoom();
+            exchange.advance(layout, replacements, hold.isEmpty(), now);
             SpareRoom.place(layout, fleet.deployments(), pools.values(), now);
-            keepMinimums(layout, unread);
+            keepMinimums(layout, unread, now);
+        }
+        if (!layout.misfits().isEmpty()) {
+            pools.values().forEach(pool -> pool.doubtSize(now));
         }
         Consolidation consolidation = new Consolidation(layout);
-        String hold = whyNoneIsRemoved(fleet, hasWatched);
+        if (hold.isEmpty()) {
+            exchange.search(layout, consolidation, pools.values(), now);
+        }
         Set<HostState> reopened =
                 layout.reopened.stream().map(room -> requireNonNull(room.host)).collect(Collectors.toSet());
         List<NodeCommand> commands = new ArrayList<>();
         layout.reopened.forEach(room ->
                 commands.add(new NodeCommand.Open(requireNonNull(room.host).process())));
+        if (fleet.allReported()) {
+            replacements.close(commands);
+        }
         Map<Pool, List<Surplus>> waiting = new HashMap<>();
         for (Pool pool : pools.values()) {
-            waiting.put(pool, pool.close(consolidation.surplus(pool), hold.isEmpty(), commands, now));
+            waiting.put(
+                    pool,
+                    pool.close(consolidation.surplus(pool), hold.isEmpty(), replacements.turns(pool), commands, now));
             pool.seal(reopened, commands);
             pool.call(layout.growth(pool), hold.isEmpty(), commands, now);
         }
-        latest = new Plan(layout, consolidation, waiting, hold, now);
+        latest = new Plan(layout, consolidation, strangers, waiting, hold, now);
         return commands;
     }
 
     private void observe(FleetSnapshot fleet, long now) {
         Map<String, List<HostState>> byPool = fleet.hosts().stream()
                 .collect(Collectors.groupingBy(host -> host.node().pool()));
-        Map<ProcessId, Long> before = Map.copyOf(anonymous);
-        anonymous.clear();
-        for (HostState host : byPool.getOrDefault("", List.of())) {
-            if (host.kind() != Kind.MAY_RUN_CONTROLLER) {
-                anonymous.put(
-                        host.process(),
-                        host.kind() == Kind.OLDER ? Long.MAX_VALUE : before.getOrDefault(host.process(), now));
-            }
+        pools.forEach((name, pool) -> pool.observe(byPool.getOrDefault(name, List.of()), now));
+        strangers.observe(fleet.hosts(), pools, now);
+        for (Pool pool : pools.values()) {
+            pool.judge(strangers, fleet.allReported(), fleet.deployments(), now);
+            pool.retirements.observe(exchange.nodes());
         }
-        List<Long> seen = List.copyOf(anonymous.values());
-        pools.forEach(
-                (name, pool) -> pool.observe(byPool.getOrDefault(name, List.of()), seen, fleet.allReported(), now));
     }
 
-    private void keepMinimums(Layout layout, Collection<DeploymentId> unread) {
+    private void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
         pools.values().forEach(pool -> pool.keepOneFor(""));
         for (DeploymentId worker : unread) {
             Demand demand = layout.demands.get(worker);
             if (demand != null) {
-                SpareRoom.homeOf(layout, demand)
+                readerFor(demand, layout, now)
                         .ifPresent(
                                 pool -> pool.keepOneFor("no process outside the pools reads the backlog of " + worker));
             }
         }
         pools.values().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes(), "the pool's minimum"));
+    }
+
+    /** The cheapest pool that has a node for the worker, or else can get one. */
+    private static Optional<Pool> readerFor(Demand worker, Layout layout, long now) {
+        return layout.poolsFor(layout.shapes.of(worker.declared()), worker.version()).stream()
+                .filter(pool -> pool.mostNodes() > 0)
+                .min(Comparator.comparing((Pool pool) -> layout.open.stream().noneMatch(room -> room.pool == pool))
+                        .thenComparing(pool -> pool.coming() == 0)
+                        .thenComparing(pool -> pool.headroom(now) == 0 || pool.hasRunOut(now))
+                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
     }
 
     private String whyNoneIsRemoved(FleetSnapshot fleet, boolean hasWatched) {
@@ -143,6 +167,94 @@ public final class NodePlanner implements NodeSupply {
         pools.values().forEach(pool -> pool.line.suspend(why, now));
     }
 
+    /** Changes the settings of a pool that exists. A new version rolls it; new resources roll the nodes that offer others. */
+    public void reconfigure(NodePoolConfig config) {
+        requireNonNull(pools.get(config.name()), config.name()).reconfigure(config);
+    }
+
+    /** In order of name. */
+    public List<NodePoolConfig> configs() {
+        return pools.values().stream().map(Pool::config).toList();
+    }
+
+    /** Has all present nodes of the pool replaced. Like the other orders, it returns why that is refused; empty if it is not. */
+    public Optional<String> roll(String name) {
+        return withOwnPool(name, pool -> {
+            pool.retirements.roll.order();
+            return Optional.empty();
+        });
+    }
+
+    /** The nodes that are not sealed yet stay. */
+    public Optional<String> cancelRoll(String name) {
+        return withOwnPool(name, pool -> {
+            if (rollOf(name).isEmpty()) {
+                return Optional.of("the pool " + name + " is not being rolled");
+            }
+            pool.retirements.roll.cancel(pool.config());
+            return Optional.empty();
+        });
+    }
+
+    /** Has one node retired, by its id or its address. */
+    public Optional<String> drain(String node) {
+        return withNode(node, pool -> pool.retirements.drain(pool.idOf(node)));
+    }
+
+    public Optional<String> cancelDrain(String node) {
+        return withNode(node, pool -> pool.retirements.cancelDrain(pool.idOf(node)));
+    }
+
+    private Optional<String> withNode(String node, Function<Pool, Optional<String>> order) {
+        List<String> names = pools.keySet().stream()
+                .filter(name -> !requireNonNull(pools.get(name)).idOf(node).isEmpty())
+                .toList();
+        if (names.size() > 1) {
+            return Optional.of("several pools have a node " + Roster.shortened(node) + "; name it by its address");
+        }
+        return names.isEmpty()
+                ? Optional.of("no pool has a node " + Roster.shortened(node))
+                : withOwnPool(names.get(0), order);
+    }
+
+    private Optional<String> withOwnPool(String name, Function<Pool, Optional<String>> order) {
+        Pool pool = pools.get(name);
+        if (pool == null) {
+            return Optional.of("there is no pool " + Roster.shortened(name));
+        }
+        return pool.isOwn()
+                ? order.apply(pool)
+                : Optional.of(pool.managedBy() + " sizes the pool " + name + ", so Swell removes none of its nodes");
+    }
+
+    /** Empty unless the pool has a roll that is not done. */
+    public Optional<RollProgress> rollOf(String name) {
+        return Optional.ofNullable(pools.get(name)).flatMap(pool -> pool.retirements.rollProgress());
+    }
+
+    /** Empty unless the node is to be retired for such a reason, as of the latest plan. */
+    public Optional<RetireReason> reasonOf(String name, String node) {
+        return Optional.ofNullable(pools.get(name)).flatMap(pool -> pool.retirements.reasonOf(node));
+    }
+
+    /** The rolls and drains that the next controller must continue. */
+    public List<PoolOrders> orders() {
+        return pools.values().stream()
+                .map(pool -> pool.retirements.roll.orders(pool.config().name(), pool.retirements.drained))
+                .toList();
+    }
+
+    /** To be called before the first plan. Pools that are no longer configured are forgotten. */
+    public void restoreOrders(List<PoolOrders> earlier) {
+        for (PoolOrders orders : earlier) {
+            Pool pool = pools.get(orders.pool());
+            if (pool != null) {
+                pool.retirements.roll.restore(orders);
+                pool.retirements.drained.addAll(orders.drained());
+            }
+        }
+    }
+
     /** The last controller of the cluster ends: nothing is ordered any more, and no replica waits for a node. */
     public void clusterEnds() {
         isEnding = true;
@@ -158,6 +270,18 @@ public final class NodePlanner implements NodeSupply {
     }
 
     @Override
+    public boolean isRetiring(ProcessId process, HostNode node) {
+        Pool pool = pools.get(node.pool());
+        return pool != null && pool.retirements.isRetiring(process, node.id());
+    }
+
+    @Override
+    public boolean keepsAllOf(String name) {
+        Pool pool = pools.get(name);
+        return pool != null && pool.keepsAll();
+    }
+
+    @Override
     public boolean fits(ResourceAmounts need) {
         return pools.values().stream().anyMatch(pool -> pool.fits(need));
     }
@@ -169,7 +293,8 @@ public final class NodePlanner implements NodeSupply {
             return !isEnding && fits(need);
         }
         return plan.layout().poolsFor(plan.layout().shapes.of(need), version).stream()
-                .anyMatch(pool -> pool.mayGrow(plan.atMicros()));
+                .anyMatch(
+                        pool -> pool.mayGrow(plan.atMicros()) && !plan.layout().pauses(pool, version));
     }
 
     /** How long such a replica waits if a node must be added for it; 0 if no pool fits. */

@@ -131,7 +131,7 @@ public final class NodeScaler {
                 nowMicros);
         for (NodeCommand command : commands) {
             if (command instanceof NodeCommand.Close close) {
-                fleet.close(close.host(), close.destinations());
+                fleet.close(close.host(), close.destinations(), close.evicts());
             } else if (command instanceof NodeCommand.Open open) {
                 fleet.open(open.host());
             }

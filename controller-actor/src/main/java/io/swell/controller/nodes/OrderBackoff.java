@@ -1,6 +1,9 @@
 package io.swell.controller.nodes;
 
-/** After a node has failed to come, a pool orders one at a time, with growing pauses. */
+/**
+ * After a node has failed to come, a pool orders one at a time, with growing pauses. If the provider only had no node, trying costs
+ * nothing: there is no pause, but other pools come first for a while.
+ */
 final class OrderBackoff {
 
     /** With these, a cause that lasts gets ten attempts in its first hour. */
@@ -11,6 +14,32 @@ final class OrderBackoff {
     private int failures;
     private String cause = "";
     private long untilMicros = Long.MIN_VALUE;
+    private int shortages;
+    private long ranOutMicros = Long.MIN_VALUE;
+    private long runOutUntilMicros = Long.MIN_VALUE;
+
+    /**
+     * The provider does not fill an order. To be called for as long as that lasts.
+     *
+     * @param startMicros of a node; the shortage is remembered for three starts, and twice as long each time it is found again
+     */
+    void ranOut(long startMicros, long now) {
+        if (now > ranOutMicros + FIRST_PAUSE_MICROS) {
+            shortages = now < ranOutMicros + Times.HOUR ? shortages + 1 : 1;
+        }
+        ranOutMicros = now;
+        runOutUntilMicros = now + Times.pause(shortages, 3 * startMicros, LONGEST_PAUSE_MICROS);
+    }
+
+    boolean hasRunOut(long now) {
+        return now < runOutUntilMicros;
+    }
+
+    /** The next nodes will differ from those that failed. */
+    void forget() {
+        failures = 0;
+        joined();
+    }
 
     /** Failures during a pause belong to the attempt before it. */
     void failed(String why, long now) {
@@ -32,6 +61,7 @@ final class OrderBackoff {
     void joined() {
         cause = "";
         untilMicros = Long.MIN_VALUE;
+        runOutUntilMicros = Long.MIN_VALUE;
     }
 
     /** A node has stayed. */

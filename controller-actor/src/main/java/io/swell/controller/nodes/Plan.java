@@ -6,9 +6,11 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Layout.Growth;
+import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.protocol.NodesStatus;
@@ -27,7 +29,13 @@ import java.util.stream.Stream;
  * @param waiting by pool, the surplus nodes that are not closed yet
  * @param hold why no node is removed now; empty if nodes are
  */
-record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>> waiting, String hold, long atMicros) {
+record Plan(
+        Layout layout,
+        Consolidation consolidation,
+        Strangers strangers,
+        Map<Pool, List<Surplus>> waiting,
+        String hold,
+        long atMicros) {
 
     /** Keep a status within one message. */
     private static final int MOST_NODES = 300;
@@ -56,13 +64,12 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                         .filter(host -> !host.reachable() && host.serves())
                         .count()
                 + layout.open.stream().filter(room -> room.pool == pool).count()
-                + pool.roster.entries().stream()
-                        .filter(entry -> entry.stage() == Roster.Stage.ANONYMOUS)
-                        .count()
+                + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
                 - consolidation.surplus(pool).size();
         return (int) staying
                 + growth.coming.size()
-                - growth.unneededComing()
+                + growth.doubtful.size()
+                - growth.unneededOrders()
                 + growth.added.size()
                 + growth.denied.size();
     }
@@ -103,14 +110,31 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
-        if (pool.managedBy().isEmpty()
-                && !layout.growth(pool).denied.isEmpty()
-                && wanted(pool) > pool.config().maxNodes()) {
-            troubles.add("needs " + wanted(pool) + " nodes, but max-nodes is "
-                    + pool.config().maxNodes());
+        if (pool.managedBy().isEmpty() && !layout.growth(pool).denied.isEmpty() && wanted(pool) > pool.mostNodes()) {
+            troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
+        if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
+            troubles.add(pool.roster.isStuck() ? "the provider does not fill its orders" : "");
+        }
+        troubles.add(unmatched(pool));
+        if (!pool.retirements.roll.whyStopped().isEmpty()) {
+            troubles.add("the roll has stopped: " + pool.retirements.roll.whyStopped());
+        }
+        layout.open.stream()
+                .filter(room -> room.pool == pool && room.mark != null && room.mark.isBlocked && !pool.isShrinking())
+                .limit(1)
+                .forEach(room -> troubles.add("node " + room.member().node().id() + " is " + whyRetires(room, pool)));
         troubles.removeIf(String::isEmpty);
         return troubles;
+    }
+
+    private String unmatched(Pool pool) {
+        String who = pool.roster.entries().stream()
+                .filter(entry -> entry.stage() == Roster.Stage.ANONYMOUS || (entry.isSpared() && entry.isOverdue()))
+                .map(entry -> strangers.whoMayRunOnMachineFrom(entry.sinceMicros()))
+                .findFirst()
+                .orElseGet(() -> strangers.whoClaims(pool.config().name(), atMicros));
+        return who.isEmpty() ? "" : who + "; no running machine is ended unless it is known to be empty";
     }
 
     private String notJoined(Entry entry) {
@@ -127,9 +151,9 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
     }
 
     private NodeStatus absent(Entry entry) {
-        if (entry.stage() == Roster.Stage.ANONYMOUS && !entry.isEnding()) {
-            return new NodeStatus(
-                    entry.id(), "", "open", 0, 0, "it may be a member that names no pool, such as one of version 0.2");
+        String who = entry.isSpared() && !entry.isComing() ? strangers.whoMayRunOnMachineFrom(entry.sinceMicros()) : "";
+        if (!who.isEmpty()) {
+            return new NodeStatus(entry.id(), "", "open", 0, 0, "it may be serving, since " + who);
         }
         return entry.isComing()
                 ? new NodeStatus(entry.id(), "", "starting", 0, 0, notJoined(entry))
@@ -148,18 +172,28 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
         if (!host.reachable()) {
             return describe(room, "waits for the cluster to reach or remove it");
         }
-        return describe(
-                room,
-                switch (host.phase()) {
-                    case OPEN -> whyOpen(host, pool);
-                    case CLOSED ->
-                        host.serves()
-                                ? "its replicas serve until they are replaced"
-                                : "waits for its requests and jobs to finish: "
-                                        + host.node().requestsAtRisk() + " left";
-                    case SEALED -> "waits for the provider to end it";
-                    case LEAVING -> "it was told to end";
-                });
+        return describe(room, room.mark == null ? whyIsThere(host, pool) : whyRetires(room, pool));
+    }
+
+    private String whyRetires(Room room, Pool pool) {
+        Mark mark = requireNonNull(room.mark);
+        return mark.reason.words()
+                + (mark.detail.isEmpty() ? "" : " (" + mark.detail + ")")
+                + ": "
+                + (room.member().phase() == Phase.OPEN ? mark.waitsFor : whyIsThere(room.member(), pool));
+    }
+
+    private String whyIsThere(HostState host, Pool pool) {
+        return switch (host.phase()) {
+            case OPEN -> whyOpen(host, pool);
+            case CLOSED ->
+                host.serves()
+                        ? "its replicas serve until they are replaced"
+                        : "waits for its requests and jobs to finish: "
+                                + host.node().requestsAtRisk() + " left";
+            case SEALED -> "waits for the provider to end it";
+            case LEAVING -> "it was told to end";
+        };
     }
 
     private String whyOpen(HostState host, Pool pool) {
@@ -217,7 +251,7 @@ record Plan(Layout layout, Consolidation consolidation, Map<Pool, List<Surplus>>
     private static String misfit(Demand demand, Collection<Pool> pools) {
         return "no node is ordered for " + demand.deployment() + ": "
                 + (pools.stream().anyMatch(pool -> pool.fits(demand.resources()))
-                        ? "the nodes of the pools lack its handler"
+                        ? "its replicas do not start on new nodes either; another is tried later"
                         : "no pool has nodes with " + Packing.words(demand.resources()));
     }
 }

@@ -1,11 +1,13 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Layout.Growth;
+import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
@@ -13,7 +15,6 @@ import io.swell.shared.config.ResourceAmounts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,27 +24,37 @@ import java.util.TreeMap;
 final class Pool {
 
     /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */
-    private static final double PLENTY = 1e18;
+    private static final Map<String, Double> UNKNOWN = Map.of("cpu", 1e18, "memory", 1e18);
+
+    /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
+    private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
 
     final Roster roster;
     final ProviderLine line;
     final StartTimes startTimes;
+    final Retirements retirements;
     final OrderBackoff backoff = new OrderBackoff();
+    final Rejections rejections = new Rejections();
     final NodeLedger ledger = new NodeLedger();
 
-    private final NodePoolConfig config;
     private final DemandGrowth growth = new DemandGrowth();
-    private final Set<String> refusedVersions = new HashSet<>();
     /** Since when the pool has had one node too many, two, and so on. Which node that is may change meanwhile. */
     private final List<Long> surplusSince = new ArrayList<>();
 
+    private NodePoolConfig config;
     private List<HostState> hosts = List.of();
     private ResourceAmounts size;
+    private int sizesForgotten;
+    private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
+    private int providersMinimum;
+    private int providersMaximum = NodeListing.NO_MAXIMUM;
     private double spare;
     /** Why it keeps one node although {@code min-nodes} is 0; empty if it does not. */
     private String keepsOneFor = "";
 
+    private int openNodes;
+    private long listingsBeforeRoll = Long.MAX_VALUE;
     private long orderNeededMicros;
 
     Pool(NodePoolConfig config) {
@@ -51,7 +62,17 @@ final class Pool {
         this.startTimes = new StartTimes(Times.micros(config.startTime()));
         this.roster = new Roster(backoff, startTimes, Times.micros(config.startTimeout()));
         this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), roster, backoff);
-        this.size = declaredOver(Map.of("cpu", PLENTY, "memory", PLENTY));
+        this.retirements = new Retirements(this, new Roll(config));
+        this.size = declaredOver(UNKNOWN);
+    }
+
+    void reconfigure(NodePoolConfig changed) {
+        boolean isResized = !changed.resources().equals(config.resources());
+        config = changed;
+        size = isResized ? declaredOver(UNKNOWN) : size;
+        startTimes.assume(Times.micros(changed.startTime()));
+        roster.giveUpAfter(Times.micros(changed.startTimeout()));
+        line.pollEvery(Times.micros(changed.pollInterval()));
     }
 
     NodePoolConfig config() {
@@ -69,9 +90,12 @@ final class Pool {
         return new ResourceAmounts(amounts);
     }
 
-    /** Versions whose handler the pool's nodes lack. */
-    Set<String> refusedVersions() {
-        return refusedVersions;
+    /** A replica fits no pool. If this one has no node, its next may be larger than its last; that is tried ever more rarely. */
+    void doubtSize(long now) {
+        if (roster.total() == 0 && hosts.isEmpty() && now >= forgetSizeMicros && !size.equals(declaredOver(UNKNOWN))) {
+            size = declaredOver(UNKNOWN);
+            forgetSizeMicros = now + Times.pause(++sizesForgotten, 5 * Times.MINUTE, Times.HOUR);
+        }
     }
 
     /** The members that name this pool. */
@@ -84,29 +108,67 @@ final class Pool {
         return managedBy;
     }
 
-    private boolean isOwn() {
+    /** Whether Swell sizes the pool. */
+    boolean isOwn() {
         return managedBy.isEmpty();
     }
 
-    /**
-     * Takes in its members.
-     *
-     * @param anonymous see {@link Roster#giveUpOverdue}
-     */
-    void observe(List<HostState> members, List<Long> anonymous, boolean allReported, long now) {
+    /** Whether nodes may be closed now. */
+    boolean mayChange() {
+        return isOwn() && line.listing().isPresent();
+    }
+
+    /** Takes in its members. */
+    void observe(List<HostState> members, long now) {
         hosts = members;
-        line.listing().ifPresent(listing -> managedBy = Roster.shortened(listing.managedBy()));
-        roster.observe(members, now).forEach(joined -> checkSize(joined, now));
-        if (!members.isEmpty()) {
-            size = declaredOver(members.get(members.size() - 1).resources().amounts());
-            refusedVersions.clear();
-            refusedVersions.addAll(members.get(0).refusedVersions());
-            members.forEach(host -> refusedVersions.retainAll(host.refusedVersions()));
+        openNodes = (int)
+                members.stream().filter(host -> host.phase() == Phase.OPEN).count();
+        line.listing().ifPresent(listing -> {
+            managedBy = Roster.shortened(listing.managedBy());
+            providersMinimum = listing.minimum();
+            providersMaximum = listing.maximum();
+        });
+        roster.observe(members, now).stream().filter(this::isCurrent).forEach(joined -> checkSize(joined, now));
+        rejections.observe(roster.entries(), now);
+        for (int i = members.size() - 1; i >= 0; i--) {
+            if (isCurrent(members.get(i))) {
+                size = declaredOver(members.get(i).resources().amounts());
+                break;
+            }
         }
-        if (isOwn() && line.listing().isPresent()) {
-            roster.giveUpOverdue(anonymous, allReported, now);
-            roster.cancelOverdue(problem(), now);
+    }
+
+    private boolean isCurrent(HostState host) {
+        return !retirements.roll.isOutdated(host.node().id()) && !retirements.roll.isDue(config);
+    }
+
+    /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
+    void judge(Strangers strangers, boolean allReported, List<Demand> demands, long now) {
+        roster.spare(strangers, allReported, now);
+        if (!mayChange()) {
+            return;
         }
+        roster.judge(problem(), now);
+        roster.limitTo(config.maxNodes());
+        Roll roll = retirements.roll;
+        roll.retain(id -> roster.find(id) != null);
+        retirements.drained.removeIf(id -> roster.find(id) == null);
+        retirements.drained.stream()
+                .map(roster::find)
+                .filter(entry -> entry != null && entry.host() == null && !entry.isSpared())
+                .forEach(entry -> roster.dismiss(entry.id()));
+        roster.takeFailedStarts().stream()
+                .filter(start -> !roll.isOutdated(start.node()))
+                .forEach(start -> roll.stop(start.why()));
+        listingsBeforeRoll = roll.isDue(config) ? Math.min(listingsBeforeRoll, line.listings()) : Long.MAX_VALUE;
+        if (line.listings() > listingsBeforeRoll && allReported) {
+            roll.begin(config, roster);
+            listingsBeforeRoll = Long.MAX_VALUE;
+            size = declaredOver(UNKNOWN);
+            backoff.forget();
+            rejections.forget();
+        }
+        roll.checkReplicas(hosts, demands);
     }
 
     /** Smaller nodes than declared would be ordered again and again for a replica that fits on none. */
@@ -114,10 +176,10 @@ final class Pool {
         new TreeMap<>(config.resources().amounts()).forEach((name, declared) -> {
             double offered = host.resources().amounts().getOrDefault(name, 0.0);
             if (Packing.roomFor(declared, offered, offered) < 1) {
-                backoff.halt(
-                        "node %s offers %s %s, but the pool declares %s"
-                                .formatted(host.node().id(), name, plain(offered), plain(declared)),
-                        now);
+                String why = "node %s offers %s %s, but the pool declares %s"
+                        .formatted(host.node().id(), name, plain(offered), plain(declared));
+                backoff.halt(why, now);
+                retirements.roll.stop(why);
             }
         });
     }
@@ -137,16 +199,67 @@ final class Pool {
         return entry != null && (entry.isUnwanted() || entry.isEnding());
     }
 
+    /** Whether the member is known to be one certain machine of the provider's list. */
+    boolean isMatched(HostState host) {
+        Entry entry = roster.find(host.node().id());
+        return entry != null && !entry.isShared();
+    }
+
+    /** The id of the node with that id or address; empty if the pool has none. */
+    String idOf(String node) {
+        return roster.find(node) != null
+                ? node
+                : hosts.stream()
+                        .filter(host -> host.node().id().equals(node)
+                                || host.process().address().equals(node))
+                        .map(host -> host.node().id())
+                        .findFirst()
+                        .orElse("");
+    }
+
     int coming() {
         return isOwn() ? roster.coming() : 0;
     }
 
-    /** How many nodes may be ordered now. */
+    int doubtful() {
+        return isOwn() ? roster.doubtful() : 0;
+    }
+
+    /** {@code max-nodes}, or the provider's own limit. */
+    int mostNodes() {
+        return Math.min(config.maxNodes(), providersMaximum);
+    }
+
+    String maximumInWords() {
+        return providersMaximum < config.maxNodes()
+                ? "the provider allows " + providersMaximum
+                : "max-nodes is " + config.maxNodes();
+    }
+
+    boolean isAtMaximum() {
+        return roster.total() >= mostNodes();
+    }
+
+    /** Whether a node is on its way out, and will make room for another. */
+    boolean isShrinking() {
+        return openNodes < hosts.size()
+                || roster.entries().stream().anyMatch(entry -> entry.isEnding() || entry.isToRemove());
+    }
+
+    /** Whether the provider had no node lately, so that other pools come first. */
+    boolean hasRunOut(long now) {
+        return backoff.hasRunOut(now);
+    }
+
+    /** How many nodes may be ordered now, or as soon as the provider has answered. */
     int headroom(long now) {
-        if (!isOwn() || line.listing().isEmpty() || backoff.isPaused(now)) {
+        boolean isListed = line.listing().isPresent()
+                || (!line.isSuspended()
+                        && line.unlistedMicros(now) < Math.max(LISTING_PATIENCE_MICROS, startTimes.usualMicros()));
+        if (!isOwn() || !isListed || backoff.isPaused(now) || roster.isStuck()) {
             return 0;
         }
-        int belowMaximum = config.maxNodes() - roster.total();
+        int belowMaximum = mostNodes() - roster.total();
         return Math.max(0, backoff.isCautious(now) ? Math.min(belowMaximum, 1 - roster.coming()) : belowMaximum);
     }
 
@@ -159,7 +272,9 @@ final class Pool {
 
     /** Whether a node is on its way or could be ordered. That is assumed until the first listing. */
     boolean mayGrow(long now) {
-        return isOwn() && !line.cannotList() && (line.listing().isEmpty() || coming() > 0 || headroom(now) > 0);
+        return isOwn()
+                && !line.cannotList()
+                && (line.listing().isEmpty() || coming() + doubtful() > 0 || headroom(now) > 0);
     }
 
     /** Notes the demand on the pool, and returns the room to keep free; both in nodes. */
@@ -167,7 +282,9 @@ final class Pool {
         if (config.spare().isEmpty()) {
             growth.observe(demand, startTimes.usualMicros(), now);
         }
-        spare = config.spare().isEmpty() ? growth.usual() : config.spare().getAsInt();
+        double wanted =
+                config.spare().isEmpty() ? growth.usual() : config.spare().getAsInt();
+        spare = config.maxNodes() == 0 ? 0 : wanted;
         return spare;
     }
 
@@ -181,7 +298,13 @@ final class Pool {
     }
 
     int fewestNodes() {
-        return Math.max(config.minNodes(), keepsOneFor.isEmpty() ? 0 : 1);
+        int fewest = Math.max(config.minNodes(), Math.max(providersMinimum, keepsOneFor.isEmpty() ? 0 : 1));
+        return Math.min(fewest, config.maxNodes());
+    }
+
+    /** Whether the pool is at its minimum, so that its nodes are paid for even if they are empty. */
+    boolean keepsAll() {
+        return openNodes <= fewestNodes();
     }
 
     /**
@@ -193,11 +316,16 @@ final class Pool {
         if (host.kind() != Kind.PLAIN) {
             return "it may run the controller";
         }
-        if (isOwn() && roster.find(host.node().id()) == null) {
-            return "the provider does not list it";
+        if (isOwn() && !isMatched(host)) {
+            return roster.find(host.node().id()) == null
+                    ? "the provider does not list it"
+                    : "another member has the same id";
         }
         if (open > fewestNodes()) {
             return "";
+        }
+        if (providersMinimum > config.minNodes()) {
+            return "the provider's minimum is " + providersMinimum;
         }
         return config.minNodes() > 0 ? "min-nodes is " + config.minNodes() : keepsOneFor;
     }
@@ -211,30 +339,38 @@ final class Pool {
         return surplusSince.get(position) + keepEmptyMicros();
     }
 
+    /** Closed nodes whose replicas have not been replaced yet. Those that only finish jobs hold up no other. */
+    int moving() {
+        return (int) hosts.stream()
+                .filter(host -> host.phase() == Phase.CLOSED && host.serves())
+                .count();
+    }
+
     /**
-     * Closes the surplus nodes that have waited for {@code keep-empty}, and returns those that still wait. One node at a time moves
-     * replicas.
+     * Closes the surplus nodes that have waited for {@code keep-empty}, and returns those that still wait.
+     *
+     * @param turns how many may begin to move replicas
      */
-    List<Surplus> close(List<Surplus> surplus, boolean mayRemove, List<NodeCommand> commands, long now) {
+    List<Surplus> close(List<Surplus> surplus, boolean mayRemove, int turns, List<NodeCommand> commands, long now) {
         surplusSince
                 .subList(Math.min(surplus.size(), surplusSince.size()), surplusSince.size())
                 .clear();
         while (surplusSince.size() < surplus.size()) {
             surplusSince.add(now);
         }
-        if (!mayRemove || !isOwn() || line.listing().isEmpty()) {
+        if (!mayRemove || !mayChange()) {
             return surplus;
         }
-        boolean isMoving = hosts.stream().anyMatch(host -> host.phase() == Phase.CLOSED && host.serves());
+        int moving = 0;
         int closed = 0;
         for (Surplus node : surplus) {
             boolean moves = !node.destinations().isEmpty();
-            if (now < closesMicros(0) || (moves && isMoving)) {
+            if (now < closesMicros(0) || (moves && moving >= turns)) {
                 break;
             }
-            commands.add(new NodeCommand.Close(node.host().process(), node.destinations()));
+            commands.add(new NodeCommand.Close(node.host().process(), node.destinations(), false));
             surplusSince.remove(0);
-            isMoving |= moves;
+            moving += moves ? 1 : 0;
             closed++;
         }
         return surplus.subList(closed, surplus.size());
@@ -250,10 +386,17 @@ final class Pool {
             return;
         }
         for (HostState host : hosts) {
+            Mark mark = retirements.of(host);
             if (host.phase() == Phase.OPEN && isGoing(host)) {
-                commands.add(new NodeCommand.Close(host.process(), Map.of()));
+                commands.add(new NodeCommand.Close(host.process(), Map.of(), false));
+            } else if (host.phase() == Phase.CLOSED
+                    && mark != null
+                    && mark.reason == RetireReason.ABOVE_MAX
+                    && !mark.hasBegun) {
+                mark.hasBegun = true; // it was closed for another reason, which let its replicas wait for room
+                commands.add(new NodeCommand.Close(host.process(), Map.of(), true));
             } else if (host.phase() == Phase.CLOSED && host.replicas().isEmpty() && !reopened.contains(host)) {
-                if (isGoing(host) || (isOwn() && roster.find(host.node().id()) != null)) {
+                if (isGoing(host) || (isOwn() && isMatched(host))) {
                     roster.dismiss(host.node().id());
                     commands.add(new NodeCommand.Seal(host.process()));
                 } else {
@@ -265,10 +408,10 @@ final class Pool {
 
     /** Orders what the plan has added, takes back what is stuck and no longer needed, and removes what is sealed. */
     void call(Growth planned, boolean mayRemove, List<NodeCommand> commands, long now) {
-        if (planned.unneededComing() == 0 || !mayRemove) {
+        if (planned.unneededOrders() == 0 || !mayRemove) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
-            roster.withdrawStuck(planned.unneededComing(), !problem().isEmpty());
+            roster.withdrawStuck(planned.unneededOrders());
         }
         line.next(planned.added.size(), isOwn(), now).ifPresent(commands::add);
     }

@@ -28,6 +28,9 @@ final class ProviderLine {
     private static final long REPEAT_MICROS = Times.SECOND;
     private static final long LONGEST_PAUSE_MICROS = Times.MINUTE;
 
+    /** Nothing is ordered without a listing, so it is repeated sooner than other calls. */
+    private static final long LONGEST_LIST_PAUSE_MICROS = 15 * Times.SECOND;
+
     /** A node must have been busy, or idle, for so long before the platform is told; short requests come and go. */
     private static final long STEADY_MICROS = 10 * Times.SECOND;
 
@@ -40,7 +43,6 @@ final class ProviderLine {
     private record Busy(boolean isBusy, long sinceMicros) {}
 
     private final String pool;
-    private final long pollMicros;
     private final Roster roster;
     private final OrderBackoff backoff;
     private final Map<Method, Failing> failing = new EnumMap<>(Method.class);
@@ -51,6 +53,14 @@ final class ProviderLine {
     /** Why the provider is not called; empty if it is. */
     private String suspendedFor = "";
 
+    private long pollMicros;
+    private long listings;
+    /** Since when a listing has been asked for in vain. */
+    private long unlistedMicros = Long.MAX_VALUE;
+    /** After a refused order, half its size: the provider may have a limit that it does not name. */
+    private int largestOrder = Integer.MAX_VALUE;
+
+    private int orderSize;
     private long answeredMicros;
     private long repeatMicros = Long.MIN_VALUE;
 
@@ -79,6 +89,20 @@ final class ProviderLine {
         return !suspendedFor.isEmpty();
     }
 
+    void pollEvery(long micros) {
+        pollMicros = micros;
+    }
+
+    /** How many listings have come. */
+    long listings() {
+        return listings;
+    }
+
+    /** For how long there has been no listing, although one was asked for. */
+    long unlistedMicros(long now) {
+        return unlistedMicros == Long.MAX_VALUE ? 0 : now - unlistedMicros;
+    }
+
     boolean cannotList() {
         return failing.containsKey(Method.LIST);
     }
@@ -97,17 +121,22 @@ final class ProviderLine {
         Call onlyList = new Call(pool, OptionalInt.empty(), OptionalInt.empty(), List.of(), Map.of());
         if (known == null) {
             underWay = onlyList;
+            unlistedMicros = Math.min(unlistedMicros, now);
             return Optional.of(onlyList);
         }
         boolean mayRepeat = mayChange && now >= repeatMicros;
         boolean grows = mayChange && more > 0;
         boolean cancels = mayRepeat && !grows && roster.toCancel() > 0 && !isPaused(Method.CANCEL, now);
+        int size = Math.min(more, largestOrder);
+        // Someone else may have lowered the count below the nodes that exist; raising it to their number would add
+        // none.
+        int growTo = Math.max(known.ordered(), roster.live()) + size;
         boolean isFresh = now - answeredMicros <= FRESH_MICROS;
         Call call = (grows || cancels) && !isFresh
                 ? onlyList
                 : new Call(
                         pool,
-                        grows ? OptionalInt.of(known.ordered() + more) : OptionalInt.empty(),
+                        grows ? OptionalInt.of(growTo) : OptionalInt.empty(),
                         cancels ? OptionalInt.of(known.ordered() - roster.toCancel()) : OptionalInt.empty(),
                         mayRepeat && !isPaused(Method.REMOVE, now) ? toRemove() : List.of(),
                         mayChange && !isPaused(Method.PROTECT, now) ? toProtect(now) : Map.of());
@@ -115,7 +144,8 @@ final class ProviderLine {
             return Optional.empty();
         }
         if (call.growTo().isPresent()) {
-            roster.ordered(more, now);
+            orderSize = size;
+            roster.ordered(size, growTo, now);
         }
         underWay = call;
         return Optional.of(call);
@@ -157,8 +187,14 @@ final class ProviderLine {
         underWay = null;
         answeredMicros = now;
         String refused = answer.failures().get(Method.GROW);
+        if (call.growTo().isPresent()) {
+            largestOrder = refused != null && orderSize > 1 ? orderSize / 2 : Integer.MAX_VALUE;
+        }
         if (refused != null) {
-            backoff.failed("ordering nodes failed: " + Roster.shortened(refused), now);
+            roster.orderRefused(orderSize);
+            if (orderSize == 1) {
+                backoff.failed("ordering nodes failed: " + Roster.shortened(refused), now);
+            }
         }
         if (!call.remove().isEmpty() || call.cancelTo().isPresent()) {
             repeatMicros = now + REPEAT_MICROS;
@@ -167,7 +203,11 @@ final class ProviderLine {
             told.putAll(call.protect());
         }
         listing = answer.listing().orElse(null);
-        answer.listing().ifPresent(listed -> roster.listed(listed, now));
+        answer.listing().ifPresent(listed -> {
+            listings++;
+            unlistedMicros = Long.MAX_VALUE;
+            roster.listed(listed, now);
+        });
         note(Method.LIST, true, answer, now);
         note(Method.CANCEL, call.cancelTo().isPresent() || roster.toCancel() == 0, answer, now);
         note(Method.REMOVE, !call.remove().isEmpty() || toRemove().isEmpty(), answer, now);
@@ -180,12 +220,10 @@ final class ProviderLine {
         if (cause != null) {
             Failing before = failing.get(method);
             int times = before == null ? 1 : before.times() + 1;
+            long longest = method == Method.LIST ? LONGEST_LIST_PAUSE_MICROS : LONGEST_PAUSE_MICROS;
             failing.put(
                     method,
-                    new Failing(
-                            Roster.shortened(cause),
-                            times,
-                            now + Times.pause(times, REPEAT_MICROS, LONGEST_PAUSE_MICROS)));
+                    new Failing(Roster.shortened(cause), times, now + Times.pause(times, REPEAT_MICROS, longest)));
         } else if (isSettled) {
             failing.remove(method);
         }

@@ -1,12 +1,20 @@
 package io.swell.controller.nodes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.HostRank;
+import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.controller.fleet.Packing;
+import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.shared.config.ResourceAmounts;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The free resources of a present or future node during one plan. Amounts are arrays, since a plan compares them a million times. */
@@ -63,27 +71,63 @@ final class Room {
         }
     }
 
+    /** Replicas or spare room that this plan has put on a node. */
+    record Planned(Shape shape, String version, int count) {}
+
+    /** Share of a node's processors up to which replicas are moved to it. */
+    private static final double FULL = 0.85;
+
     /** Null for a node that has not joined. */
     final @Nullable HostState host;
 
     /** Null outside pools. */
     final @Nullable Pool pool;
 
+    /** Null unless the node is to be retired. */
+    final @Nullable Mark mark;
+
+    final String zone;
+    final boolean isRemovable;
+
+    /** Whether its replicas have used up its processors. An empty node that seems so is only warming up. */
+    final boolean isSaturated;
+
+    final List<Planned> planned = new ArrayList<>(0);
+
+    /** Whether the node has not joined, or was ordered for the exchange that is under way. */
+    boolean isNew;
+
     /** Whether replicas start or run here, or are planned to. */
     boolean serves;
+
+    /** Whether it is planned for spare room or the pool's minimum. */
+    boolean holdsReserve;
+
+    /** Processors that replicas which move here may really use. */
+    double spareCpu;
 
     /** Why this plan needs the room; empty if it does not. */
     String neededFor = "";
 
-    private final Set<String> refusedVersions;
     private final int scarceKinds;
     private final double[] size;
     private final double[] free;
 
-    Room(Shape resources, Set<String> refusedVersions, @Nullable HostState host, @Nullable Pool pool) {
+    Room(Shapes shapes, ResourceAmounts offered, @Nullable HostState host, @Nullable Pool pool) {
+        Shape resources = shapes.of(offered);
         this.host = host;
         this.pool = pool;
-        this.refusedVersions = refusedVersions;
+        this.mark = host == null || pool == null ? null : pool.retirements.of(host);
+        this.zone = host == null ? "" : host.node().zone();
+        this.isRemovable = pool != null && (host == null || host.kind() == Kind.PLAIN);
+        this.isNew = host == null;
+        this.serves = host != null && host.serves();
+        this.isSaturated = host != null && serves && host.isUsedUp();
+        this.spareCpu = host == null || (!serves && host.use().isPresent())
+                ? offered.amounts().getOrDefault("cpu", Double.POSITIVE_INFINITY)
+                : host.use()
+                        .map(use -> Math.max(0, FULL * use.processors() - use.cpu()))
+                        .orElse(Double.POSITIVE_INFINITY);
         this.scarceKinds = resources.scarceKinds;
         int length = 0;
         for (int kind : resources.kinds) {
@@ -109,8 +153,62 @@ final class Room {
         return room;
     }
 
-    boolean refuses(String version) {
-        return !refusedVersions.isEmpty() && refusedVersions.contains(version);
+    /** Only for a node that has joined. */
+    HostState member() {
+        return requireNonNull(host);
+    }
+
+    double pricePerHour() {
+        return pool == null ? 0 : pool.config().pricePerHour();
+    }
+
+    boolean isDearer() {
+        return mark != null && mark.reason == RetireReason.DEARER;
+    }
+
+    /** Whether it lacks the class of that version, or its replicas are failing here. */
+    boolean rejects(String version) {
+        return host != null && host.rejects(version);
+    }
+
+    /** Also whether they have failed here lately. No replica that runs is moved to such a node. */
+    boolean doubts(String version) {
+        return host != null && host.doubts(version);
+    }
+
+    /**
+     * The room with the best {@link HostRank} of those that fit a replica; null if none does.
+     *
+     * @param others the other replicas of its deployment
+     */
+    static @Nullable Room best(List<Room> rooms, Shape shape, Spread.Counts others, Predicate<Room> isAllowed) {
+        Room best = null;
+        HostRank bestRank = null;
+        for (Room room : rooms) {
+            double fitting = room.roomFor(shape);
+            if (fitting >= 1 && isAllowed.test(room)) {
+                HostRank rank = room.rank(shape, others, fitting);
+                if (bestRank == null || rank.compareTo(bestRank) < 0) {
+                    best = room;
+                    bestRank = rank;
+                }
+            }
+        }
+        return best;
+    }
+
+    private HostRank rank(Shape shape, Spread.Counts others, double fitting) {
+        return new HostRank(
+                0,
+                mark != null,
+                isSaturated,
+                Tenure.of(isRemovable, serves || (host != null && pool != null && pool.keepsAll())),
+                !shape.isNothing(),
+                unusedScarceKinds(shape),
+                others.inZoneOf(this),
+                others.on(this),
+                others.areAllOn(this),
+                fitting);
     }
 
     int unusedScarceKinds(Shape need) {

@@ -13,11 +13,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of one pool from their order to their end, from the provider's listing and the hosts' reports. A new controller
  * rebuilds it from these two, so nothing is ordered twice and nothing is forgotten.
+ *
+ * <pre>
+ * order ─► ORDERED ─► JOINED ─┬─► LOST ─┬─► JOINED again, if the platform restarts its process
+ *           │  ▲              └─► LEFT ─┘
+ *           ▼  │
+ *        ANONYMOUS
+ * </pre>
+ *
+ * In any stage a node may be <i>ending</i>, by the provider's word, or <i>unwanted</i>, by Swell's. Without a process in the cluster it may
+ * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@link Strangers}.
  */
 final class Roster {
 
@@ -34,12 +45,15 @@ final class Roster {
         LOST,
         /** Its process was told to end. */
         LEFT,
-        /** Presumably a member that names no pool, such as one of version 0.2. */
+        /** Presumably one of the {@link Strangers}. */
         ANONYMOUS
     }
 
     /** @param isOwn whether this controller gave it, and so knows when */
     private record Order(long micros, boolean isOwn) {}
+
+    /** @param node empty if the order never got one */
+    record FailedStart(String node, String why) {}
 
     /** A node that the provider lists. */
     static final class Entry {
@@ -53,6 +67,14 @@ final class Roster {
         private String lastProblem = "";
         private boolean isUnwanted;
         private boolean hasProved;
+        private boolean isOverdue;
+        private boolean wasSealed;
+        /** Whether two members claim it. */
+        private boolean isShared;
+        /** Whether a member that has not reported, or a stranger, may run on it. */
+        private boolean isSpared;
+
+        private long presumedMicros;
         private @Nullable HostState host;
 
         private Entry(NodeListing.Node listed, Order order) {
@@ -101,9 +123,25 @@ final class Roster {
             return (stage == Stage.ORDERED || stage == Stage.LOST) && !isEnding() && !isUnwanted;
         }
 
+        boolean isShared() {
+            return isShared;
+        }
+
+        boolean isOverdue() {
+            return isOverdue;
+        }
+
+        boolean isSpared() {
+            return isSpared;
+        }
+
+        private boolean isDoubtful() {
+            return isComing() && (isOverdue || stage == Stage.LOST);
+        }
+
         /** Whether the provider may end it now: no replica can be on it. */
         boolean isToRemove() {
-            return isUnwanted && !isEnding() && (host == null || host.phase() == Phase.SEALED);
+            return isUnwanted && !isEnding() && (host == null ? !isSpared : host.phase() == Phase.SEALED);
         }
     }
 
@@ -112,10 +150,16 @@ final class Roster {
     /** From the start of a process to its first report; a JVM takes some seconds. */
     private final StartTimes joinTimes = new StartTimes(4 * Times.SECOND);
 
-    private final long timeoutMicros;
     private final Map<String, Entry> entries = new TreeMap<>();
     /** Orders for which no node is listed, oldest first. */
     private final Deque<Order> unfilled = new ArrayDeque<>();
+
+    private final List<FailedStart> failedStarts = new ArrayList<>();
+
+    private long timeoutMicros;
+    private long lastJoinedMicros = Long.MIN_VALUE;
+    /** Orders without a node that the provider cannot fill, or that are overdue. */
+    private int stuck;
 
     private boolean wasListed;
     private int expectedOrdered;
@@ -132,8 +176,18 @@ final class Roster {
         return ShortText.of(problem.replaceAll("[\\s\\p{Cntrl}]+", " ").strip(), LONGEST_PROBLEM);
     }
 
-    void ordered(int nodes, long now) {
-        expectedOrdered += nodes;
+    void giveUpAfter(long micros) {
+        timeoutMicros = micros;
+    }
+
+    /** The order may or may not have taken effect; the next listing will show. */
+    void orderRefused(int nodes) {
+        expectedOrdered -= nodes;
+    }
+
+    /** @param count that the provider is told */
+    void ordered(int nodes, int count, long now) {
+        expectedOrdered = count;
         for (int i = 0; i < nodes; i++) {
             unfilled.addLast(new Order(now, true));
         }
@@ -143,12 +197,12 @@ final class Roster {
     void listed(NodeListing listing, long now) {
         Map<String, NodeListing.Node> present = new HashMap<>();
         listing.nodes().forEach(node -> present.put(node.id(), node));
-        String lastProblem = "";
+        Entry vanished = null;
         for (Entry entry : List.copyOf(entries.values())) {
             NodeListing.Node node = present.get(entry.id());
             if (entry.isComing() && entry.stage == Stage.ORDERED && (node == null || node.state() == State.ENDING)) {
                 unfilled.addFirst(new Order(entry.sinceMicros, entry.isOwn));
-                lastProblem = entry.lastProblem;
+                vanished = entry;
             }
             if (node == null) {
                 lost(entry, now);
@@ -156,12 +210,17 @@ final class Roster {
             }
         }
         listing.nodes().forEach(node -> take(node, now));
-        int live = (int)
-                entries.values().stream().filter(entry -> !entry.isEnding()).count();
-        int open = Math.max(0, listing.ordered() - live);
+        int open = Math.max(0, listing.ordered() - live());
         if (unfilled.size() - toCancel > open && listing.ordered() < expectedOrdered) {
-            String why = lastProblem.isEmpty() ? shortened(listing.problem()) : lastProblem;
-            backoff.failed("a node ended before it had joined" + (why.isEmpty() ? "" : ": " + why), now);
+            String problem = vanished == null || vanished.lastProblem.isEmpty()
+                    ? shortened(listing.problem())
+                    : vanished.lastProblem;
+            String why = problem.isEmpty() ? "" : ": " + problem;
+            if (vanished == null) {
+                backoff.failed("an order is gone from the provider's count" + why, now);
+            } else {
+                failed(vanished.id(), "a node ended before it had joined" + why, now);
+            }
         }
         while (unfilled.size() > open) {
             unfilled.removeFirst();
@@ -171,6 +230,7 @@ final class Roster {
             unfilled.addLast(new Order(now, false));
         }
         toCancel = Math.min(toCancel, open);
+        stuck = Math.min(stuck, open);
         expectedOrdered = listing.ordered();
         wasListed = true;
     }
@@ -189,19 +249,26 @@ final class Roster {
         entry.lastProblem = node.problem().isEmpty() ? entry.lastProblem : entry.problem();
     }
 
-    /** Takes in the hosts that name this pool, and returns those that have joined since the last call. */
+    /** Takes in the hosts that name this pool, and returns those that this controller ordered and that have just joined. */
     List<HostState> observe(List<HostState> hosts, long now) {
         Map<String, HostState> byId = new HashMap<>();
         // After a restart in place there are two processes for a while; the one that may get replicas counts.
         hosts.forEach(host -> byId.merge(host.node().id(), host, (one, other) -> isAlive(other) ? other : one));
+        Map<String, Integer> claims = new HashMap<>();
+        hosts.stream()
+                .filter(Roster::isAlive)
+                .forEach(host -> claims.merge(host.node().id(), 1, Integer::sum));
         List<HostState> joined = new ArrayList<>();
         for (Entry entry : entries.values()) {
             HostState host = byId.remove(entry.id());
             if (host != null && (entry.host == null || !entry.host.process().equals(host.process()))) {
                 joined(entry, now);
-                joined.add(host);
+                if (entry.isOwn) {
+                    joined.add(host);
+                }
             }
             entry.host = host;
+            entry.isShared = claims.getOrDefault(entry.id(), 0) > 1;
             advance(entry, now);
         }
         unlisted = (int) byId.values().stream().filter(Roster::isAlive).count();
@@ -219,12 +286,15 @@ final class Roster {
         }
         entry.stage = Stage.JOINED;
         entry.sinceMicros = now;
+        entry.isOverdue = false;
+        lastJoinedMicros = now;
         backoff.joined();
     }
 
     private void advance(Entry entry, long now) {
         HostState host = entry.host;
-        entry.isUnwanted |= host != null && host.phase() == Phase.SEALED;
+        entry.wasSealed = host == null ? entry.wasSealed : host.phase() == Phase.SEALED;
+        entry.isUnwanted |= entry.wasSealed;
         if (entry.stage != Stage.JOINED) {
             return;
         }
@@ -242,84 +312,140 @@ final class Roster {
 
     private void lost(Entry entry, long now) {
         if (entry.stage == Stage.JOINED && entry.isOwn && !entry.hasProved && !entry.isUnwanted && !entry.isEnding()) {
-            backoff.failed(
+            failed(
+                    entry.id(),
                     "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined",
                     now);
         }
     }
 
-    /** Whether a node that is expected takes much longer than the others did, from its order or from the start of its process. */
-    boolean isLate(Entry entry, long now) {
-        return now - entry.sinceMicros >= lateAfter(startTimes)
-                || (entry.runs() && now - Math.max(entry.sinceMicros, entry.runsSinceMicros) >= lateAfter(joinTimes));
+    private void failed(String node, String why, long now) {
+        backoff.failed(why, now);
+        failedStarts.add(new FailedStart(node, why));
     }
 
-    private static long lateAfter(StartTimes times) {
-        return times.usualMicros() * 3 / 2 + 5 * Times.SECOND;
+    /** Those since the last call. */
+    List<FailedStart> takeFailedStarts() {
+        List<FailedStart> taken = List.copyOf(failedStarts);
+        failedStarts.clear();
+        return taken;
+    }
+
+    /** Whether a node that is expected takes much longer than the others did, from its order or from the start of its process. */
+    boolean isLate(Entry entry, long now) {
+        return entry.isOverdue
+                || (entry.runs()
+                        && now - Math.max(entry.sinceMicros, entry.runsSinceMicros) >= joinTimes.overdueMicros());
     }
 
     /**
-     * Gives up nodes that have not joined in time. A running node is spared if it may be one of the members that name
-     * no pool.
+     * Finds the running nodes that may be strangers. As many as there are strangers are presumed to be, and so is one that would
+     * otherwise be given up.
      *
-     * @param anonymous when each such member first reported; {@link Long#MAX_VALUE} for one of version 0.2
-     * @param mayGiveUp false while a member has not reported, which may be any of them
+     * @param allReported false while a member has not reported, which may run on any of them
      */
-    void giveUpOverdue(List<Long> anonymous, boolean mayGiveUp, long now) {
-        int presumed = 0;
+    void spare(Strangers strangers, boolean allReported, long now) {
+        int presumed = presumed();
         for (Entry entry : entries.values()) {
-            if (entry.host != null || entry.isEnding() || entry.isUnwanted) {
-                continue;
-            }
-            boolean isOverdue = now - entry.sinceMicros >= timeoutMicros;
-            boolean mayBeAnonymous = entry.stage == Stage.ANONYMOUS
-                    || (entry.stage == Stage.ORDERED && entry.runs() && (isOverdue || entry.ranBeforeThisController));
-            long candidates = anonymous.stream()
-                    .filter(reported -> reported >= entry.sinceMicros)
-                    .count();
-            if (mayBeAnonymous && candidates > 0 && (presumed < candidates || isOverdue)) {
-                entry.stage = Stage.ANONYMOUS;
-                presumed++;
-            } else if (entry.stage == Stage.ANONYMOUS) {
-                entry.stage = Stage.LEFT;
-                entry.sinceMicros = now;
-            } else if (isOverdue && mayGiveUp) {
-                entry.isUnwanted = true;
-                String why = entry.lastProblem.isEmpty() ? "" : ": " + entry.lastProblem;
-                backoff.failed("node " + entry.id() + " did not join within start-timeout" + why, now);
+            boolean isAbsent = entry.host == null && !entry.isEnding() && !entry.wasSealed;
+            int candidates = isAbsent && entry.runs() ? strangers.mayRunOnMachineFrom(entry.sinceMicros) : 0;
+            entry.isSpared = candidates > 0 || (isAbsent && entry.runs() && !allReported);
+            long age = now - entry.sinceMicros;
+            if (entry.stage == Stage.ANONYMOUS && candidates == 0) {
+                boolean hadJoined = now - entry.presumedMicros >= STABLE_MICROS;
+                entry.stage = hadJoined ? Stage.LEFT : Stage.ORDERED;
+                entry.sinceMicros = hadJoined ? now : entry.sinceMicros;
+            } else if (entry.stage == Stage.ORDERED && candidates > 0 && !entry.isUnwanted) {
+                boolean shouldHaveJoined = entry.ranBeforeThisController || age >= startTimes.overdueMicros();
+                if (presumed < (shouldHaveJoined ? candidates : unlisted) || age >= timeoutMicros) {
+                    entry.stage = Stage.ANONYMOUS;
+                    entry.presumedMicros = now;
+                    presumed++;
+                }
             }
         }
+    }
+
+    /** Members that name the pool and are not listed. */
+    int unlisted() {
+        return unlisted;
+    }
+
+    /** Nodes that are presumed to be strangers. */
+    int presumed() {
+        return count(entry -> entry.stage == Stage.ANONYMOUS && !entry.isEnding());
+    }
+
+    /**
+     * Stops counting on nodes and orders that are overdue, and gives them up after {@code start-timeout}. A lost node is given up as soon
+     * as it is overdue, since its machine has started already.
+     *
+     * @param problem of the listing
+     */
+    void judge(String problem, long now) {
+        for (Entry entry : entries.values()) {
+            if (entry.host == null && !entry.isEnding() && !entry.isUnwanted && entry.stage != Stage.ANONYMOUS) {
+                judge(entry, now);
+            }
+        }
+        stuck = problem.isEmpty() ? unfilledFor(startTimes.overdueMicros(), now) : unfilled.size();
+        if (stuck > 0) {
+            backoff.ranOut(startTimes.usualMicros(), now);
+        }
+        int timedOut = unfilledFor(timeoutMicros, now);
+        if (timedOut > toCancel) {
+            toCancel = timedOut;
+            failedStarts.add(new FailedStart(
+                    "", "no node came within start-timeout" + (problem.isEmpty() ? "" : ": " + problem)));
+        }
+    }
+
+    private void judge(Entry entry, long now) {
+        long age = now - entry.sinceMicros;
+        String why = entry.lastProblem.isEmpty() ? "" : ": " + entry.lastProblem;
+        if (!entry.isOverdue && age >= startTimes.overdueMicros()) {
+            entry.isOverdue = true;
+            // If another node has joined meanwhile, the fault is this node's and not the pool's.
+            if (entry.stage == Stage.ORDERED && lastJoinedMicros <= entry.sinceMicros) {
+                backoff.failed("node " + entry.id() + " is overdue" + why, now);
+            }
+        }
+        if (!entry.isSpared && (age >= timeoutMicros || (entry.isOverdue && entry.stage == Stage.LOST))) {
+            entry.isUnwanted = true;
+            if (entry.stage == Stage.ORDERED) {
+                failed(entry.id(), "node " + entry.id() + " did not join within start-timeout" + why, now);
+            }
+        }
+    }
+
+    private int unfilledFor(long micros, long now) {
+        return (int) unfilled.stream()
+                .filter(order -> now - order.micros() >= micros)
+                .count();
     }
 
     /** Gives each node that has no process in the cluster the whole timeout again. */
     void restartTimeouts(long now) {
-        entries.values().stream().filter(entry -> entry.host == null).forEach(entry -> entry.sinceMicros = now);
+        entries.values().stream().filter(entry -> entry.host == null).forEach(entry -> {
+            entry.sinceMicros = now;
+            entry.isOverdue = false;
+        });
     }
 
-    /** @param problem of the listing */
-    void cancelOverdue(String problem, long now) {
-        int overdue = (int) unfilled.stream()
-                .filter(order -> now - order.micros() >= timeoutMicros)
-                .count();
-        if (overdue > toCancel) {
-            toCancel = overdue;
-            backoff.failed("no node came within start-timeout" + (problem.isEmpty() ? "" : ": " + problem), now);
-        }
-    }
-
-    /**
-     * Takes back up to so many orders that are stuck. Others are left to come: their node may be about to join.
-     *
-     * @param poolIsStuck whether orders without a node are
-     */
-    void withdrawStuck(int most, boolean poolIsStuck) {
-        int cancelled = poolIsStuck ? Math.min(most, unfilled.size() - toCancel) : 0;
+    /** Takes back up to so many orders that are stuck. Others are left to come: their node may be about to join. */
+    void withdrawStuck(int most) {
+        int cancelled = Math.min(most, Math.max(0, stuck - toCancel));
         toCancel += cancelled;
         entries.values().stream()
                 .filter(entry ->
                         entry.isComing() && !entry.runs() && !entry.problem().isEmpty())
                 .limit((long) most - cancelled)
                 .forEach(entry -> entry.isUnwanted = true);
+    }
+
+    /** Cancels the orders without a node that would take the pool above that size. */
+    void limitTo(int nodes) {
+        toCancel = Math.max(toCancel, Math.min(unfilled.size(), live() + unfilled.size() - nodes));
     }
 
     /** The node's removal is decided. */
@@ -351,15 +477,36 @@ final class Roster {
         return unfilled.size();
     }
 
-    /** Nodes that are expected to join. */
+    /** Whether the provider has orders that it does not fill; another would only join them. */
+    boolean isStuck() {
+        return stuck > 0 || toCancel > 0;
+    }
+
+    /** Nodes that are expected to join in time. */
     int coming() {
-        return unfilled.size()
-                - toCancel
-                + (int) entries.values().stream().filter(Entry::isComing).count();
+        return unfilled.size() - Math.max(stuck, toCancel) + count(entry -> entry.isComing() && !entry.isDoubtful());
+    }
+
+    /** Nodes that may still join, but are not counted on. */
+    int doubtful() {
+        return Math.max(0, stuck - toCancel) + count(Entry::isDoubtful);
+    }
+
+    /** Listed nodes that do not end. */
+    int live() {
+        return count(entry -> !entry.isEnding());
     }
 
     /** All that {@code max-nodes} limits. A member that is not listed yet fills an order. */
     int total() {
-        return entries.size() + Math.max(unfilled.size(), unlisted);
+        return entries.size() + Math.max(unfilled.size(), unlisted - presumed());
+    }
+
+    private int count(Predicate<Entry> which) {
+        int count = 0;
+        for (Entry entry : entries.values()) {
+            count += which.test(entry) ? 1 : 0;
+        }
+        return count;
     }
 }

@@ -46,10 +46,13 @@ final class SpareRoom {
     }
 
     /** The pool that would grow for one more replica; empty for none. */
-    static Optional<Pool> homeOf(Layout layout, Demand demand) {
+    private static Optional<Pool> homeOf(Layout layout, Demand demand) {
         Shape shape = layout.shapes.of(demand.declared());
         return layout.cheapest(
-                layout.poolsFor(shape, demand.version()), new Missing(shape, demand.version(), 1, PURPOSE));
+                layout.poolsFor(shape, demand.version()).stream()
+                        .filter(pool -> pool.mostNodes() > 0)
+                        .toList(),
+                new Missing(shape, demand.version(), 1, PURPOSE));
     }
 
     private static Map<Pool, Tally> tally(Layout layout, List<Demand> deployments) {

@@ -17,6 +17,16 @@ final class StartTimes {
         this.usualMicros = assumedMicros;
     }
 
+    /** Sets the time that holds until one is measured. */
+    void assume(long micros) {
+        usualMicros = latest.isEmpty() ? micros : usualMicros;
+    }
+
+    /** After this time a node is overdue. A time that is only assumed gets more leeway than a measured one. */
+    long overdueMicros() {
+        return (latest.isEmpty() ? 2 * usualMicros : usualMicros * 3 / 2) + 5 * Times.SECOND;
+    }
+
     void add(long micros) {
         latest.addLast(micros);
         if (latest.size() > REMEMBERED) {

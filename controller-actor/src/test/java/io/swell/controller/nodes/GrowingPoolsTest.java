@@ -248,7 +248,9 @@ class GrowingPoolsTest {
         cluster.scale("web", 6);
 
         cluster.runUntil(() -> cluster.pool().troubles().contains("exceeded quota: pods"), 15);
-        assertThat(cluster.run(3_600).platform().orders).isBetween(4, 10);
+        assertThat(cluster.run(3_600).platform().orders)
+                .as("two are renewed after each start-timeout")
+                .isBetween(4, 3 + 2 * 6);
         cluster.scale("web", 2).run(60);
         assertThat(cluster.platform().ordered).isEqualTo(1);
     }
@@ -293,15 +295,21 @@ class GrowingPoolsTest {
     }
 
     @Test
-    void buysNoMoreNodesThatLackTheHandler() {
+    void triesNewNodesEverMoreRarelyIfTheyLackTheHandler() {
         PooledCluster cluster = new PooledCluster(WEB + "node-pools.general.min-nodes = 1").run(30);
         cluster.fleet.handlersChecked(cluster.hosts().get(0).process, Map.of("1", "no such class"));
-        cluster.scale("web", 6).run(600);
+        cluster.scale("web", 2);
+        for (int second = 0; second < 600; second++) {
+            cluster.run(1)
+                    .hosts()
+                    .forEach(host -> cluster.fleet.handlersChecked(host.process, Map.of("1", "no such class")));
+        }
 
-        assertThat(cluster.platform().orders).isEqualTo(1);
+        assertThat(cluster.platform().orders).isBetween(2, 5);
         assertThat(cluster.orders).noneMatch(ReplicaOperation.Start.class::isInstance);
         assertThat(cluster.status().troubles())
-                .containsExactly("no node is ordered for web: the nodes of the pools lack its handler");
+                .containsExactly(
+                        "no node is ordered for web: its replicas do not start on new nodes either; another is tried later");
     }
 
     @Test

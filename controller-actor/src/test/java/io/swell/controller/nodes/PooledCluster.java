@@ -50,6 +50,9 @@ final class PooledCluster {
     /** The share of calls that fail, before or after their effect, or are made twice, and of orders to hosts that are lost. */
     double faults;
 
+    /** Whether the fleet hears of no members until a host is one, as in a real controller. */
+    boolean hasRealStart;
+
     long now;
     double nodeSeconds;
     ReplicaFleet fleet;
@@ -65,6 +68,7 @@ final class PooledCluster {
     private final Set<ProcessId> members = new HashSet<>();
 
     private int replicasNamed;
+    private boolean hadMembers;
 
     /** @param hocon the content of {@code swell} */
     PooledCluster(String hocon) {
@@ -83,6 +87,7 @@ final class PooledCluster {
 
     /** The new one knows the targets, and nothing else. Calls of the old one may still take effect. */
     void replaceController() {
+        hadMembers = false;
         autoscaler = new Autoscaler(settings.controller(), () -> 0);
         fleet = new ReplicaFleet(
                 settings.controller(), Duration.ofSeconds(3), () -> "r" + ++replicasNamed, random, now);
@@ -197,7 +202,10 @@ final class PooledCluster {
         members.stream().filter(member -> !present.contains(member)).forEach(gone -> fleet.hostGone(gone, now));
         members.clear();
         members.addAll(present);
-        fleet.hostsExpected(present);
+        hadMembers |= !present.isEmpty();
+        if (hadMembers || !hasRealStart) {
+            fleet.hostsExpected(present);
+        }
         for (SimulatedHost host : hosts()) {
             host.advance(now);
             if (!isFaulty()) {

@@ -46,6 +46,8 @@ final class SimulatedHost {
     boolean mayRunController;
     boolean sealed;
     boolean leaving;
+    /** Whether every start fails. */
+    boolean isSick;
 
     private final Set<ReplicaId> stopped = new HashSet<>();
     private long sequence;
@@ -84,7 +86,7 @@ final class SimulatedHost {
     void advance(long now) {
         replicas.forEach((replica, hosted) -> {
             if (hosted.phase == ReplicaPhase.STARTING && now >= hosted.readyMicros) {
-                hosted.phase = ReplicaPhase.RUNNING;
+                hosted.phase = isSick ? ReplicaPhase.START_FAILED : ReplicaPhase.RUNNING;
             } else if (hosted.phase == ReplicaPhase.DRAINING
                     && now >= Math.min(hosted.jobEndsMicros, hosted.deadlineMicros)) {
                 if (hosted.jobEndsMicros > now) {
@@ -103,7 +105,7 @@ final class SimulatedHost {
                 replica,
                 hosted.version,
                 hosted.phase,
-                "",
+                hosted.phase == ReplicaPhase.START_FAILED ? "No space left on device" : "",
                 null,
                 OptionalInt.of(hosted.jobEndsMicros > now ? 1 : 0),
                 0,

@@ -24,7 +24,11 @@ final class SimulatedPlatform {
         /** Run, and never join. */
         ISOLATED,
         /** Join as nodes of version 0.2. */
-        OLDER
+        OLDER,
+        /** Join, and no replica starts on them. */
+        SICK,
+        /** Join under another id than they are listed with. */
+        MISNAMED
     }
 
     static final class Machine {
@@ -32,6 +36,8 @@ final class SimulatedPlatform {
         final Fate fate;
         final long createdMicros;
         long endsMicros = Long.MAX_VALUE;
+        /** Whether its process stays away. */
+        boolean isFrozen;
 
         @Nullable
         SimulatedHost host;
@@ -56,6 +62,9 @@ final class SimulatedPlatform {
     ResourceAmounts offered;
     long startMicros = 10 * Times.SECOND;
     Fate fate = Fate.JOIN;
+    /** For how many more nodes; later ones join. */
+    int fateLasts = Integer.MAX_VALUE;
+
     int quota = Integer.MAX_VALUE;
     String managedBy = "";
     /** Why every call fails; empty if calls work. */
@@ -125,7 +134,7 @@ final class SimulatedPlatform {
     private void create(long now) {
         while (live() < Math.min(ordered, quota)) {
             String id = pool.name() + "-" + ++created;
-            machines.put(id, new Machine(id, fate, now));
+            machines.put(id, new Machine(id, fateLasts-- > 0 ? fate : Fate.JOIN, now));
         }
     }
 
@@ -139,8 +148,11 @@ final class SimulatedPlatform {
             } else if (machine.host == null
                     && !machine.isEnding()
                     && age >= startMicros
-                    && (machine.fate == Fate.JOIN || machine.fate == Fate.OLDER)) {
-                machine.host = new SimulatedHost(pool.name(), machine.id, now, offered);
+                    && !machine.isFrozen
+                    && List.of(Fate.JOIN, Fate.OLDER, Fate.SICK, Fate.MISNAMED).contains(machine.fate)) {
+                String id = machine.fate == Fate.MISNAMED ? "host-of-" + machine.id : machine.id;
+                machine.host = new SimulatedHost(pool.name(), id, now, offered);
+                machine.host.isSick = machine.fate == Fate.SICK;
                 machine.host.isOlder = machine.fate == Fate.OLDER;
             }
         }

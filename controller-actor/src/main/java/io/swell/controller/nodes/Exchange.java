@@ -1,0 +1,281 @@
+package io.swell.controller.nodes;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.Held;
+import io.swell.controller.nodes.Relocation.Purpose;
+import io.swell.shared.id.ProcessId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges nodes for cheaper ones of other pools: back to spot, off a GPU node, a large node for a small one, or several small ones for
+ * a large one. One exchange is under way at a time. Its new nodes are ordered first; the old ones are closed when all have joined.
+ *
+ * <p>Old and new nodes are both paid for during one start. So a saving must have been possible for as long as it takes to earn that back,
+ * and for at least three starts: load that comes and goes faster exchanges nothing.
+ */
+final class Exchange {
+
+    /** The new nodes cost at most this share of the old ones. */
+    private static final double MARGIN = 0.9;
+
+    private static final int FEWEST_STARTS = 3;
+
+    /** Old nodes of one exchange. */
+    private static final int MOST_NODES = 8;
+
+    private static final long SEARCH_MICROS = 10 * Times.SECOND;
+    private static final long FIRST_PAUSE_MICROS = Times.MINUTE;
+    private static final long LONGEST_PAUSE_MICROS = Times.HOUR;
+    private static final String PURPOSE = "the replicas of a dearer node";
+
+    /** @param to the pool of each new node */
+    private record Offer(List<Room> from, List<Pool> to, double saving, long waitMicros) {}
+
+    /** Of the exchange under way: the old nodes that are still open. */
+    private final Set<ProcessId> from = new LinkedHashSet<>();
+    /** The new nodes, once all have joined. */
+    private final Set<ProcessId> arrived = new HashSet<>();
+
+    private List<Pool> to = List.of();
+    /** Since when each node has been part of an offer. */
+    private Map<ProcessId, Long> dearerSince = Map.of();
+
+    private long searchMicros = Long.MIN_VALUE;
+    private long failedMicros = Long.MIN_VALUE;
+    private int failures;
+
+    /** The nodes that it has yet to close. */
+    Set<ProcessId> nodes() {
+        return from;
+    }
+
+    /** Takes the exchange under way a step further. */
+    void advance(Layout layout, Replacements replacements, boolean mayRemove, long now) {
+        if (layout.reopened.stream()
+                .anyMatch(
+                        room -> room.isDearer() && !from.contains(room.member().process()))) {
+            fail(now);
+        }
+        if (from.isEmpty()) {
+            return;
+        }
+        List<Room> old = layout.open.stream()
+                .filter(room -> room.isDearer() && from.contains(room.member().process()))
+                .toList();
+        if (old.size() < from.size() || !old.stream().allMatch(Exchange::mayMove)) {
+            fail(now);
+        } else if (arrived.isEmpty() && !reserve(layout, now)) {
+            fail(now);
+        } else if (arrived.isEmpty()) {
+            old.forEach(room -> requireNonNull(room.mark).waitsFor = "waits for its replacement");
+        } else {
+            move(old, layout, replacements, mayRemove, now);
+        }
+    }
+
+    /** Finds or orders each new node. Returns false if one cannot be had. */
+    private boolean reserve(Layout layout, long now) {
+        List<Room> rooms = new ArrayList<>();
+        for (Pool pool : to) {
+            Layout.Growth growth = layout.growth(pool);
+            Room room = Stream.concat(
+                            layout.open.stream().filter(each -> each.pool == pool && each.mark == null),
+                            growth.coming.stream())
+                    .filter(each -> (each.host == null || !each.host.serves()) && !rooms.contains(each))
+                    .findFirst()
+                    .orElse(null);
+            if (room == null && (!growth.mayAdd(1) || !isReliable(pool, layout, now))) {
+                return false;
+            }
+            rooms.add(room == null ? layout.order(pool) : room);
+        }
+        rooms.forEach(room -> room.neededFor = PURPOSE);
+        if (rooms.stream().allMatch(room -> room.host != null)) {
+            rooms.forEach(room -> arrived.add(room.member().process()));
+        }
+        return true;
+    }
+
+    private void move(List<Room> old, Layout layout, Replacements replacements, boolean mayRemove, long now) {
+        List<Room> destinations = new ArrayList<>();
+        for (Room room : layout.open) {
+            boolean isArrived = arrived.contains(room.member().process());
+            room.isNew |= isArrived;
+            room.neededFor = isArrived ? PURPOSE : room.neededFor;
+            if (room.mark == null && (isArrived || room.serves || !room.isRemovable)) {
+                destinations.add(room);
+            }
+        }
+        Relocation together = new Relocation(layout, old, Purpose.SAVING);
+        if (!together.allOnto(destinations).isEmpty()) {
+            fail(now);
+            return;
+        }
+        together.commit();
+        for (Room room : old) {
+            requireNonNull(room.mark).waitsFor = Retirements.ITS_TURN;
+            if (mayRemove && replacements.offer(room, together)) {
+                from.remove(room.member().process());
+            }
+        }
+    }
+
+    /** The same offer would come again, so each failure doubles the pause. */
+    private void fail(long now) {
+        failures = now < failedMicros + 2 * LONGEST_PAUSE_MICROS ? failures + 1 : 1;
+        failedMicros = now;
+        searchMicros = now + Times.pause(failures, FIRST_PAUSE_MICROS, LONGEST_PAUSE_MICROS);
+        from.clear();
+    }
+
+    /** Looks for a saving among the nodes that stay, and begins the best exchange that has waited long enough. */
+    void search(Layout layout, Consolidation consolidation, Collection<Pool> pools, long now) {
+        if (now < searchMicros || !from.isEmpty() || pools.size() < 2 || consolidation.moves()) {
+            return;
+        }
+        searchMicros = now + SEARCH_MICROS;
+        List<Room> staying = layout.open.stream()
+                .filter(room -> room.mark == null
+                        && (room.pool == null
+                                || !consolidation
+                                        .whyStays(room.member().process())
+                                        .isEmpty()))
+                .toList();
+        List<Pool> sellers =
+                pools.stream().filter(pool -> isReliable(pool, layout, now)).toList();
+        Map<ProcessId, Long> since = new HashMap<>();
+        Offer best = null;
+        for (List<Room> group : groups(staying, layout)) {
+            Offer offer = offer(group, staying, sellers, layout);
+            if (offer != null) {
+                long latest = Long.MIN_VALUE;
+                for (Room room : group) {
+                    ProcessId process = room.member().process();
+                    latest = Math.max(latest, since.computeIfAbsent(process, id -> dearerSince.getOrDefault(id, now)));
+                }
+                boolean isRipe = now - latest >= offer.waitMicros();
+                best = isRipe && (best == null || offer.saving() > best.saving()) ? offer : best;
+            }
+        }
+        dearerSince = since;
+        if (best != null) {
+            best.from().forEach(room -> from.add(room.member().process()));
+            to = best.to();
+            arrived.clear();
+        }
+    }
+
+    private static boolean isReliable(Pool pool, Layout layout, long now) {
+        return !pool.hasRunOut(now) && layout.growth(pool).doubtful.isEmpty();
+    }
+
+    private static boolean mayMove(Room room) {
+        return requireNonNull(room.pool).config().moveReplicas()
+                || !room.member().serves();
+    }
+
+    /**
+     * Each node alone, and those with the highest price for what they hold together, of all pools and of each. One new node cannot be in
+     * several zones, so with zones there are no groups.
+     */
+    private static Set<List<Room>> groups(List<Room> staying, Layout layout) {
+        List<Room> candidates = staying.stream()
+                .filter(room -> room.isRemovable && room.pricePerHour() > 0 && mayMove(room))
+                .filter(room -> requireNonNull(room.pool).isOwn() && room.pool.isMatched(room.member()))
+                .toList();
+        Set<List<Room>> groups = new LinkedHashSet<>();
+        candidates.forEach(room -> groups.add(List.of(room)));
+        if (candidates.isEmpty() || layout.spread().hasZones()) {
+            return groups;
+        }
+        Map<Room, Double> prices = new HashMap<>();
+        candidates.forEach(room -> prices.put(room, room.pricePerHour() / load(room, candidates.get(0), layout)));
+        List<Room> worstFirst = candidates.stream()
+                .sorted(Comparator.comparing(prices::get, Comparator.reverseOrder()))
+                .toList();
+        addPrefixes(worstFirst, groups);
+        worstFirst.stream()
+                .map(room -> room.pool)
+                .distinct()
+                .forEach(pool -> addPrefixes(
+                        worstFirst.stream().filter(room -> room.pool == pool).toList(), groups));
+        return groups;
+    }
+
+    private static void addPrefixes(List<Room> rooms, Set<List<Room>> groups) {
+        for (int size = 2; size <= Math.min(MOST_NODES, rooms.size()); size++) {
+            groups.add(rooms.subList(0, size));
+        }
+    }
+
+    /** What the node holds, in shares of another one. */
+    private static double load(Room room, Room scale, Layout layout) {
+        return room.member().replicas().stream()
+                        .filter(Held::serving)
+                        .mapToDouble(replica -> scale.shareOf(layout.shapes.of(replica.resources())))
+                        .sum()
+                + room.planned.stream()
+                        .mapToDouble(planned -> planned.count() * scale.shareOf(planned.shape()))
+                        .sum();
+    }
+
+    /** Null unless new nodes would be cheaper by the margin. Within one pool no node is ordered to save. */
+    private static @Nullable Offer offer(List<Room> group, List<Room> staying, List<Pool> sellers, Layout layout) {
+        double price = group.stream().mapToDouble(Room::pricePerHour).sum();
+        boolean mayBeCheaper = sellers.stream()
+                .anyMatch(pool -> pool.config().pricePerHour() <= MARGIN * price
+                        && group.stream().anyMatch(room -> room.pool != pool));
+        if (!mayBeCheaper || !keepsMinimums(group, staying)) {
+            return null;
+        }
+        Relocation relocation = new Relocation(layout, group, Purpose.SAVING);
+        relocation.addPlanned(group);
+        relocation.onto(staying.stream().filter(room -> !group.contains(room)).toList());
+        relocation.buy(sellers);
+        relocation.undo();
+        List<Pool> to = relocation.bought();
+        double newPrice =
+                to.stream().mapToDouble(pool -> pool.config().pricePerHour()).sum();
+        long involved = Stream.concat(to.stream(), group.stream().map(room -> room.pool))
+                .distinct()
+                .count();
+        if (!relocation.isDone() || to.isEmpty() || involved < 2 || newPrice > MARGIN * price) {
+            return null;
+        }
+        long start = to.stream()
+                .mapToLong(pool -> pool.startTimes.usualMicros())
+                .max()
+                .orElseThrow();
+        long keepEmpty = group.stream()
+                .mapToLong(room -> requireNonNull(room.pool).keepEmptyMicros())
+                .max()
+                .orElseThrow();
+        long wait = (long) (start * Math.max(FEWEST_STARTS, newPrice / (price - newPrice)));
+        return new Offer(group, to, price - newPrice, Math.max(wait, keepEmpty));
+    }
+
+    private static boolean keepsMinimums(List<Room> group, List<Room> staying) {
+        for (Room room : group) {
+            Pool pool = requireNonNull(room.pool);
+            if (pool.fewestNodes() > 0
+                    && staying.stream()
+                                    .filter(other -> other.pool == pool && !group.contains(other))
+                                    .count()
+                            < pool.fewestNodes()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,251 @@
+package io.swell.controller.nodes;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.Doubt;
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.Roster.Entry;
+import io.swell.shared.id.ProcessId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Which nodes of one pool are to be retired, and why. {@link Replacements} carries that out, in the same steps for every reason. */
+final class Retirements {
+
+    static final String ITS_TURN = "waits for its turn";
+
+    /** Of one node. */
+    static final class Mark {
+
+        final RetireReason reason;
+        /** May be empty. */
+        final String detail;
+
+        /** Whether it has its turn in {@code max-retiring}. It keeps that, so that no replacement is ordered in vain. */
+        boolean hasBegun;
+
+        /** As of the latest plan. */
+        String waitsFor = ITS_TURN;
+
+        /** Whether it waits for something that only an operator can change. */
+        boolean isBlocked;
+
+        private Mark(RetireReason reason, String detail) {
+            this.reason = reason;
+            this.detail = detail;
+        }
+
+        /** A saving is given up when the node's room is needed; the other reasons hold. */
+        boolean isBinding() {
+            return reason != RetireReason.DEARER;
+        }
+    }
+
+    /** Of nodes that have the same reason to go: empty ones, those with the fewest requests at risk, those with the fewest replicas. */
+    static final Comparator<HostState> CHEAPEST_TO_EMPTY = Comparator.comparing(HostState::serves)
+            .thenComparingInt(host -> host.node().requestsAtRisk())
+            .thenComparingInt(host -> host.replicas().size())
+            .thenComparing(HostState::process, Comparator.reverseOrder());
+
+    final Roll roll;
+    /** Ids of the nodes that an operator has drained. */
+    final Set<String> drained = new HashSet<>();
+
+    private final Pool pool;
+    /** Closed nodes whose reason no longer holds. */
+    private final Set<ProcessId> released = new HashSet<>();
+
+    /** Found by the last plan, each with its cause. */
+    private final Map<ProcessId, String> useless = new HashMap<>();
+
+    private Map<ProcessId, Mark> marks = new HashMap<>();
+
+    Retirements(Pool pool, Roll roll) {
+        this.pool = pool;
+        this.roll = roll;
+    }
+
+    /**
+     * Finds the reasons anew.
+     *
+     * @param dearer nodes of all pools that are being exchanged for cheaper ones
+     */
+    void observe(Set<ProcessId> dearer) {
+        Map<ProcessId, Mark> before = marks;
+        marks = new HashMap<>();
+        released.clear();
+        Set<ProcessId> aboveMax = aboveMax(before);
+        for (HostState host : pool.hosts()) {
+            Mark earlier = before.get(host.process());
+            Mark mark = canRetire(host) ? find(host, aboveMax, dearer) : null;
+            if (earlier != null && (mark == null ? outlastsItsCause(earlier, host) : mark.reason == earlier.reason)) {
+                mark = earlier;
+            }
+            if (mark != null) {
+                marks.put(host.process(), mark);
+            } else if (earlier != null && host.phase() == Phase.CLOSED) {
+                released.add(host.process());
+            }
+        }
+        useless.clear();
+    }
+
+    private boolean canRetire(HostState host) {
+        return host.kind() == Kind.PLAIN && pool.isOwn() && pool.isMatched(host);
+    }
+
+    private @Nullable Mark find(HostState host, Set<ProcessId> aboveMax, Set<ProcessId> dearer) {
+        if (drained.contains(host.node().id())) {
+            return new Mark(RetireReason.DRAINED, "");
+        }
+        if (aboveMax.contains(host.process())) {
+            return new Mark(RetireReason.ABOVE_MAX, "");
+        }
+        String whyUseless = useless.get(host.process());
+        if (whyUseless != null && !host.serves()) {
+            return new Mark(RetireReason.SICK, whyUseless);
+        }
+        for (Doubt doubt : host.doubts().values()) {
+            if (doubt.isNodesFault() && (pool.config().moveReplicas() || !host.serves())) {
+                return new Mark(
+                        RetireReason.SICK,
+                        "replicas of " + doubt.deployment() + " fail only here: " + Roster.shortened(doubt.cause()));
+            }
+        }
+        if (roll.isRunning() && roll.isOutdated(host.node().id())) {
+            return new Mark(RetireReason.OUTDATED, "");
+        }
+        return dearer.contains(host.process()) ? new Mark(RetireReason.DEARER, "") : null;
+    }
+
+    /** Nothing starts on a closed node, so nothing fails there, and its exchange is over. */
+    private boolean outlastsItsCause(Mark mark, HostState host) {
+        return pool.isGoing(host)
+                || (host.phase() != Phase.OPEN
+                        && (mark.reason == RetireReason.SICK || mark.reason == RetireReason.DEARER));
+    }
+
+    /** Nodes that go anyway come first, so that no more go than must. */
+    private Set<ProcessId> aboveMax(Map<ProcessId, Mark> before) {
+        if (pool.hosts().size() <= pool.config().maxNodes()) {
+            return Set.of();
+        }
+        List<HostState> staying = pool.hosts().stream()
+                .filter(host -> host.phase() != Phase.LEAVING && pool.isMatched(host) && !pool.isGoing(host))
+                .toList();
+        return Set.copyOf(staying.stream()
+                .filter(this::canRetire)
+                .sorted(Comparator.comparing((HostState host) -> host.phase() == Phase.OPEN)
+                        .thenComparing(host -> !before.containsKey(host.process()))
+                        .thenComparing(CHEAPEST_TO_EMPTY))
+                .limit(Math.max(0, staying.size() - pool.config().maxNodes()))
+                .map(HostState::process)
+                .toList());
+    }
+
+    /** An empty node is of no use to the replicas that wait, and {@code max-nodes} allows none beside it. */
+    void markUseless(HostState host, String why) {
+        useless.put(host.process(), why);
+    }
+
+    /** Returns why the node cannot be drained; empty if it is. */
+    Optional<String> drain(String id) {
+        Entry entry = pool.roster.find(id);
+        String obstacle = entry == null ? "the provider does not list it" : whyCannotRetire(entry);
+        if (!obstacle.isEmpty()) {
+            return Optional.of("node " + Roster.shortened(id) + " cannot be drained: " + obstacle);
+        }
+        drained.add(id);
+        return Optional.empty();
+    }
+
+    Optional<String> cancelDrain(String id) {
+        Entry entry = pool.roster.find(id);
+        if (entry != null && (entry.isUnwanted() || entry.isEnding())) {
+            return Optional.of("node " + id + " is being removed already");
+        }
+        return drained.remove(id) ? Optional.empty() : Optional.of("node " + Roster.shortened(id) + " is not drained");
+    }
+
+    private static String whyCannotRetire(Entry entry) {
+        HostState host = entry.host();
+        if (host == null) {
+            return entry.isSpared() ? "it may be a member that cannot be matched to a machine" : "";
+        }
+        if (entry.isShared()) {
+            return "two members have its id";
+        }
+        return host.kind() == Kind.PLAIN ? "" : "it may run the controller";
+    }
+
+    Optional<RollProgress> rollProgress() {
+        return roll.progress(pool.config(), pool.roster.live(), this::whatTheRollWaitsFor);
+    }
+
+    private String whatTheRollWaitsFor() {
+        List<Entry> left = pool.roster.entries().stream()
+                .filter(entry -> roll.isOutdated(entry.id()))
+                .toList();
+        for (HostState host : inTurn()) {
+            Mark mark = requireNonNull(of(host));
+            if (roll.isOutdated(host.node().id()) && host.phase() == Phase.OPEN && !mark.waitsFor.equals(ITS_TURN)) {
+                return "node " + host.node().id() + ": " + mark.waitsFor;
+            }
+        }
+        if (pool.moving() > 0) {
+            return "replicas are being replaced";
+        }
+        for (Entry entry : left) {
+            if (!whyCannotRetire(entry).isEmpty()) {
+                return "node " + entry.id() + " must be replaced by hand: " + whyCannotRetire(entry);
+            }
+        }
+        return left.stream().anyMatch(entry -> !entry.isUnwanted() && entry.host() != null)
+                ? "requests and jobs finish on old nodes"
+                : "";
+    }
+
+    Optional<RetireReason> reasonOf(String id) {
+        return Optional.ofNullable(pool.roster.find(id))
+                .map(Entry::host)
+                .map(this::of)
+                .map(mark -> mark.reason);
+    }
+
+    /** Null for a node that is not to be retired. */
+    @Nullable
+    Mark of(HostState host) {
+        return marks.isEmpty() ? null : marks.get(host.process());
+    }
+
+    /** Also answers before the first plan of a new controller, from what the last one saved. */
+    boolean isRetiring(ProcessId process, String id) {
+        return marks.containsKey(process) || drained.contains(id) || (roll.isRunning() && roll.isOutdated(id));
+    }
+
+    boolean isReleased(HostState host) {
+        return released.contains(host.process());
+    }
+
+    boolean isEmpty() {
+        return marks.isEmpty();
+    }
+
+    /** The marked nodes, in the order in which they get their turns. */
+    List<HostState> inTurn() {
+        return pool.hosts().stream()
+                .filter(host -> of(host) != null)
+                .sorted(Comparator.comparing((HostState host) -> !requireNonNull(of(host)).hasBegun)
+                        .thenComparing(host -> requireNonNull(of(host)).reason)
+                        .thenComparing(CHEAPEST_TO_EMPTY))
+                .toList();
+    }
+}
