@@ -5,19 +5,22 @@ import akka.actor.typed.ActorSystem;
 import io.swell.node.management.ControllerClient;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.OrderNodes.Action;
 import io.swell.shared.protocol.OrderAnswer;
+import io.swell.shared.protocol.PoolAnswer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Manual orders, which override a deployment's policy. An order holds until its time is over or the deployment is
+ * Manual orders, which override a deployment's policy or retire nodes of a pool. An order for a deployment holds until its time is over or the deployment is
  * resumed, also after a fail-over of the controller. The deployment's status shows it. A later order replaces an
  * earlier one.
  *
- * <p>Every method returns the new target. It fails with an {@link IllegalArgumentException} if the controller refuses
+ * <p>Methods for deployments return the new target. Each method fails with an {@link IllegalArgumentException} if the controller refuses
  * the order, and with a {@code TimeoutException} if the controller does not answer in time: the order may have been
  * carried out then, and can be repeated. While there is no controller, as right after the start, an order waits up to 30 s
  * for one. Orders of one process are sent one after the other.
@@ -61,17 +64,55 @@ public final class ScalingOrders {
         return give(deployment, id -> controller.scale(id, replicas, duration));
     }
 
-    /** An order is sent only once, so a question that can be repeated finds the controller first. */
-    private synchronized CompletionStage<Integer> give(
+    /**
+     * Replaces all nodes of a pool, new ones first. It completes once the order is saved; the pool's status shows the progress.
+     */
+    public CompletionStage<Void> roll(String pool) {
+        return give(Action.ROLL, pool);
+    }
+
+    /** Ends a roll. Nodes that are sealed already still go. */
+    public CompletionStage<Void> cancelRoll(String pool) {
+        return give(Action.CANCEL_ROLL, pool);
+    }
+
+    /**
+     * Moves the replicas off a node of a pool, and removes it. It completes once the order is saved.
+     *
+     * @param node its id or its address
+     */
+    public CompletionStage<Void> drain(String node) {
+        return give(Action.DRAIN, node);
+    }
+
+    /** Keeps a node that was to be drained, unless it is sealed already. */
+    public CompletionStage<Void> cancelDrain(String node) {
+        return give(Action.CANCEL_DRAIN, node);
+    }
+
+    private CompletionStage<Void> give(Action action, String name) {
+        return inTurn(patient.hosts(), () -> controller.orderNodes(action, name))
+                .thenAccept(answer -> {
+                    if (answer.result() != PoolAnswer.Result.DONE) {
+                        throw new IllegalArgumentException(answer.objection());
+                    }
+                });
+    }
+
+    private CompletionStage<Integer> give(
             String deployment, Function<DeploymentId, CompletionStage<OrderAnswer>> order) {
         DeploymentId id = new DeploymentId(deployment);
-        CompletionStage<?> found = patient.deployment(id);
-        CompletionStage<OrderAnswer> answer = lastOrder
+        return inTurn(patient.deployment(id), () -> order.apply(id)).thenApply(ScalingOrders::targetOf);
+    }
+
+    /** An order is sent only once, so a question that can be repeated finds the controller first. */
+    private synchronized <T> CompletionStage<T> inTurn(CompletionStage<?> found, Supplier<CompletionStage<T>> order) {
+        CompletionStage<T> answer = lastOrder
                 .handle((result, failure) -> true)
                 .thenCompose(earlierEnded -> found)
-                .thenCompose(status -> order.apply(id));
+                .thenCompose(status -> order.get());
         lastOrder = answer;
-        return answer.thenApply(ScalingOrders::targetOf);
+        return answer;
     }
 
     private static int targetOf(OrderAnswer answer) {

@@ -21,6 +21,7 @@ import io.swell.controller.deploy.Deployer;
 import io.swell.controller.deploy.DeploymentChanges;
 import io.swell.controller.deploy.DeploymentChanges.AnswersOverdue;
 import io.swell.controller.deploy.OperatorOrder;
+import io.swell.controller.deploy.PoolChanges;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -37,6 +38,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
+import io.swell.shared.protocol.ControllerCommand.ChangePool;
 import io.swell.shared.protocol.ControllerCommand.FindRemoved;
 import io.swell.shared.protocol.ControllerCommand.GetConfiguration;
 import io.swell.shared.protocol.ControllerCommand.GetDeployment;
@@ -45,6 +47,7 @@ import io.swell.shared.protocol.ControllerCommand.GetStatus;
 import io.swell.shared.protocol.ControllerCommand.HandlersChecked;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
+import io.swell.shared.protocol.ControllerCommand.OrderNodes;
 import io.swell.shared.protocol.ControllerCommand.PauseScaling;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.ControllerCommand.ResumeScaling;
@@ -68,7 +71,7 @@ import java.util.random.RandomGenerator;
  * The controller: {@link Autoscaler} decides targets, {@link ReplicaFleet} plans how to reach them, {@link RoutingBook}
  * knows which process must be told of changed routes.
  *
- * <p>Only targets, applied configurations and states of policies are saved, as {@link SavedTexts}. If the
+ * <p>Only targets, applied configurations, orders for pools and states of policies are saved, as {@link SavedTexts}. If the
  * controller dies, its successor takes a higher term, receives the full state of every host and process, adopts the
  * saved targets or the running replicas, whichever is more, and does not downscale before it has watched all load for a
  * look-back period. Orders and updates that were under way are either visible by then or repeated. A controller that
@@ -94,6 +97,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final ControlLoop loop;
     private final SavedTexts saved;
     private final DeploymentChanges changes;
+    private final PoolChanges pools;
     private final CanaryTrials trials;
     private final HistoryWriter history;
     private final ShortageLog shortages;
@@ -192,6 +196,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
         this.saved = saved;
         this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, wallMillis);
+        this.pools = new PoolChanges(context, state, saved, wallMillis);
         this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
         this.history =
                 new HistoryWriter(context.getSystem(), state, wallMillis.getAsLong() * 1_000 - nowMicros, nowMicros);
@@ -271,6 +276,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(AnswersOverdue.class, overdue -> settleIf(changes.answersOverdue(overdue, nowMicros())))
                 .onMessage(CanaryTrials.Check.class, check -> settleIf(trials.check(nowMicros())))
                 .onMessage(SetReportInterval.class, this::onSetReportInterval)
+                .onMessage(ChangePool.class, this::onChangePool)
+                .onMessage(OrderNodes.class, this::onOrderNodes)
+                .onMessage(PoolChanges.PoolKept.class, this::onPoolKept)
                 .onMessage(CanaryCounts.class, this::onCanaryCounts)
                 .onMessage(DeploymentChanges.Kept.class, this::onKept)
                 .onMessage(Recall.Changed.class, this::onSavedChanged)
@@ -416,6 +424,21 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         return this;
     }
 
+    private Behavior<ControllerCommand> onChangePool(ChangePool change) {
+        pools.take(change);
+        return settleSoon();
+    }
+
+    private Behavior<ControllerCommand> onOrderNodes(OrderNodes order) {
+        pools.take(order);
+        return settleSoon();
+    }
+
+    private Behavior<ControllerCommand> onPoolKept(PoolChanges.PoolKept kept) {
+        pools.kept(kept);
+        return this;
+    }
+
     private Behavior<ControllerCommand> onCanaryCounts(CanaryCounts counts) {
         trials.count(counts);
         return this;
@@ -469,6 +492,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         if (loop.settle(nowMicros)) {
             turns.soon(nowMicros);
         }
+        pools.saveProgress();
         history.write(nowMicros);
         shortages.write(nowMicros);
         arm(nowMicros);

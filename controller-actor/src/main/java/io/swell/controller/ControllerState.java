@@ -2,6 +2,7 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorRefResolver;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.NodeScaler;
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
  * @param autoscaler load and targets
  * @param fleet replicas, observed and wanted
  * @param nodes which nodes the pools add and remove
+ * @param pools settings of the pools
  * @param routing which process knows which routes
  * @param hosts refs of the replica hosts
  * @param status answers for operators
@@ -32,6 +34,7 @@ public record ControllerState(
         Autoscaler autoscaler,
         ReplicaFleet fleet,
         NodeScaler nodes,
+        AppliedPools pools,
         RoutingBook routing,
         HostBook hosts,
         StatusBoard status,
@@ -61,15 +64,17 @@ public record ControllerState(
                 random,
                 nowMicros);
         NodeScaler nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, nowMicros);
+        AppliedPools pools = new AppliedPools(settings.nodePools());
         return new ControllerState(
                 term,
                 specs,
                 autoscaler,
                 fleet,
                 nodes,
+                pools,
                 new RoutingBook(term, settings.metricsPusher().interval().toNanos() / 1_000),
                 new HostBook(resolver),
-                new StatusBoard(term, autoscaler, fleet, nodes, specs, wallOffsetMicros),
+                new StatusBoard(term, autoscaler, fleet, nodes, pools, specs, wallOffsetMicros),
                 new ReportPace(settings.metricsPusher().interval(), nowMicros));
     }
 

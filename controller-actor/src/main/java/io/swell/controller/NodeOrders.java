@@ -114,7 +114,10 @@ final class NodeOrders {
             call.growTo().ifPresent(count -> log.info("Ordering nodes. pool={} size={}", call.pool(), count));
             Term term = state.term();
             Objects.requireNonNull(providers.get(call.pool()))
-                    .tell(new ProviderActor.Request(call, answer -> controller.tell(new Answered(term, answer))));
+                    .tell(new ProviderActor.Request(
+                            call,
+                            state.pools().config(call.pool()),
+                            answer -> controller.tell(new Answered(term, answer))));
         } else if (command instanceof NodeCommand.Seal seal) {
             ActorRef<HostCommand> host = state.hosts().host(seal.host());
             if (host != null) {

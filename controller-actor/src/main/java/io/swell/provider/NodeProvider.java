@@ -2,6 +2,7 @@ package io.swell.provider;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 
 /**
  * Starts and ends the nodes of one pool. Swell decides how many there are and which one goes.
@@ -39,6 +40,12 @@ public interface NodeProvider extends AutoCloseable {
      * never ends a node. A provider that lists a node for each order need not implement it.
      */
     default void cancelOrders(int count) throws Exception {}
+
+    /**
+     * An operator has applied other {@code resources} to the pool; called before the next {@link #growTo}. It matters only to a provider
+     * that chooses the size of nodes by them.
+     */
+    default void resourcesChanged(ResourceAmounts resources) throws Exception {}
 
     /** Tells the platform whether the node has work that an eviction would cut off. Called when that changes. */
     default void protect(String id, boolean busy) throws Exception {}

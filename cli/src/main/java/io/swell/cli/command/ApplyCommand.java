@@ -9,6 +9,7 @@ import io.swell.cli.simulate.Replay;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.input.BadInput;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -24,12 +25,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Applies the deployments of a file to a running cluster. */
+/** Applies the deployments and pools of a file to a running cluster. */
 @Command(
         name = "apply",
         description = {
-            "Apply the deployments of a file to a running cluster.",
-            "Prints every difference first. Deployments without differences are not touched."
+            "Apply the deployments and pools of a file to a running cluster.",
+            "Prints every difference first. What has no difference is not touched."
         })
 final class ApplyCommand extends Subcommand {
 
@@ -64,7 +65,9 @@ final class ApplyCommand extends Subcommand {
     @Option(names = "--for", paramLabel = "TIME", description = "How long --canary compares (default: 5m).")
     private @Nullable String canaryTime;
 
-    @Option(names = "--wait", description = "Wait until all replicas run as applied, and print progress.")
+    @Option(
+            names = "--wait",
+            description = "Wait until all replicas run as applied and no pool rolls, and print progress.")
     private boolean wait;
 
     @Option(names = "--timeout", paramLabel = "TIME", description = "Longest wait of --wait (default: 5m).")
@@ -101,12 +104,17 @@ final class ApplyCommand extends Subcommand {
                         flags.share("--canary", share, 0.5),
                         flags.duration("--for", Objects.requireNonNullElse(canaryTime, "5m"))));
         NodeConnection connection = node.connect(flags);
-        List<DeploymentConfig> deployments =
-                CheckedFiles.deployments(file, streams().err());
         ConfigurationFile read = ConfigurationFile.read(file);
+        boolean hasOnlyPools = read.hasOnlyPools();
+        if (prune && hasOnlyPools) {
+            throw BadInput.of("--prune", "needs a file that declares deployments, since it removes all others", file);
+        }
+        List<DeploymentConfig> deployments = hasOnlyPools
+                ? List.of()
+                : CheckedFiles.deployments(file, streams().err());
         Optional<Replay> recorded = load.isEmpty() ? Optional.empty() : Optional.of(files.apply(read.settings()));
         return apply(
-                new Apply.Request(deployments, read.reportInterval(), prune, tried, reason),
+                new Apply.Request(deployments, read.pools(), read.reportInterval(), prune, tried, reason),
                 connection,
                 recorded,
                 limit);

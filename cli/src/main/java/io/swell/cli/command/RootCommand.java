@@ -33,6 +33,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             OperatorCommand.Pause.class,
             OperatorCommand.Resume.class,
             OperatorCommand.Lost.class,
+            RetireCommand.Roll.class,
+            RetireCommand.Drain.class,
             CheckCommand.class,
             DoctorCommand.class,
             DecideCommand.class,

@@ -6,6 +6,7 @@ import io.swell.node.management.view.ChangeView;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.IntervalView;
+import io.swell.shared.config.ConfigurationFile.DeclaredPool;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.input.BadInput;
@@ -28,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Applies the deployments of a file to a cluster: shows all differences, then changes one deployment after the other.
+ * Applies the deployments and pools of a file to a cluster: shows all differences, then changes one after the other.
  * If a change fails, such as that of a deployment that another operator has changed since, those before it are taken back.
  */
 public final class Apply {
@@ -44,6 +45,7 @@ public final class Apply {
     /** Text for people; discarded with {@code --json}. */
     private final PrintStream out;
 
+    private final ApplyPools pools;
     private final List<Step> steps = new ArrayList<>();
     private final Set<String> tried = new HashSet<>();
     /** By deployment of the file, the version that has its configuration. */
@@ -64,6 +66,7 @@ public final class Apply {
      */
     public record Request(
             List<DeploymentConfig> deployments,
+            List<DeclaredPool> pools,
             Optional<Duration> reportInterval,
             boolean prune,
             Optional<Canary> canary,
@@ -76,6 +79,7 @@ public final class Apply {
         this.request = request;
         this.node = node;
         this.out = out;
+        this.pools = new ApplyPools(node, out);
     }
 
     /**
@@ -95,7 +99,9 @@ public final class Apply {
                 replay(step.judged(), deployment, load, lastHour);
             }
         }
-        for (DeploymentView present : present()) {
+        DeploymentsView cluster = cluster();
+        for (DeploymentView present :
+                request.deployments().isEmpty() ? List.<DeploymentView>of() : cluster.deployments()) {
             if (request.deployments().stream()
                     .noneMatch(each -> each.id().name().equals(present.name()))) {
                 if (request.prune()) {
@@ -104,6 +110,10 @@ public final class Apply {
                     out.println(present.name() + ": not in this file, stays as it is (--prune removes it)");
                 }
             }
+        }
+        pools.preview(request.pools(), cluster.nodes(), answers);
+        if (request.deployments().isEmpty() && pools.known().isEmpty()) {
+            throw new NotDone("nothing in this file can be applied");
         }
         requireStorage();
         reportEvery(DRY_RUN);
@@ -199,6 +209,7 @@ public final class Apply {
                         e.getMessage() + "\n" + done.takeBack(step) + "; look at the difference and apply again");
             }
         }
+        pools.change(done, reason(), answers);
         out.println(done.isEmpty() ? "nothing to change" : "applied: " + done);
         reportEvery("");
     }
@@ -230,15 +241,21 @@ public final class Apply {
         return NodeAnswers.read(answer, ChangeView.class);
     }
 
-    private List<DeploymentView> present() throws NotDone, JsonProcessingException {
-        return NodeAnswers.read(node.send("GET", "/deployments", ""), DeploymentsView.class)
-                .deployments();
+    private DeploymentsView cluster() throws NotDone, JsonProcessingException {
+        return NodeAnswers.read(node.send("GET", "/deployments", ""), DeploymentsView.class);
     }
 
     /**
-     * Waits until all deployments run as applied, and prints their progress. False if one fails or the limit passes.
+     * Waits until all deployments run as applied and no pool rolls, and prints their progress. False if one fails or the limit passes
+     * for it.
      */
     public boolean await(Duration limit) throws JsonProcessingException {
+        NodeWait waiting = new NodeWait(node, out, limit);
+        return (request.deployments().isEmpty() || awaitDeployments(limit))
+                && pools.known().stream().allMatch(waiting::forRoll);
+    }
+
+    private boolean awaitDeployments(Duration limit) throws JsonProcessingException {
         long endNanos = System.nanoTime() + limit.toNanos();
         if (!tried.isEmpty()) {
             endNanos += request.canary().orElseThrow().time().toNanos();
@@ -278,7 +295,7 @@ public final class Apply {
     private void check(List<String> failed, List<String> unready) throws JsonProcessingException {
         Map<String, DeploymentView> present = new HashMap<>();
         try {
-            present().forEach(each -> present.put(each.name(), each));
+            cluster().deployments().forEach(each -> present.put(each.name(), each));
         } catch (NotDone e) {
             unready.add(e.getMessage()); // there may be a fail-over of the controller
             return;

@@ -16,12 +16,16 @@ final class MadeSteps {
     /** Latest first. */
     private final Deque<Made> made = new ArrayDeque<>();
 
-    /** @param version that the deployment has since */
-    private record Made(Step step, long version) {
+    /**
+     * @param counter {@code version} or {@code revision}, as the route names it
+     * @param count its value since the change
+     * @param before the former configuration; empty for none
+     */
+    private record Made(String name, String path, String counter, long count, String before) {
 
         @Override
         public String toString() {
-            return step.deployment() + " (version " + version + ")";
+            return name + " (" + counter + " " + count + ")";
         }
     }
 
@@ -30,7 +34,12 @@ final class MadeSteps {
     }
 
     void add(Step step, long version) {
-        made.push(new Made(step, version));
+        made.push(new Made(
+                step.deployment(), path(step), "version", version, step.judged().present()));
+    }
+
+    void addPool(String pool, long revision, String before) {
+        made.push(new Made("pool " + pool, "/pools/" + pool, "revision", revision, before));
     }
 
     boolean isEmpty() {
@@ -44,16 +53,25 @@ final class MadeSteps {
      * @return what is in force now, in a sentence
      */
     String takeBack(Step failed) throws JsonProcessingException {
-        String unknown = "";
         try {
             addIfMade(failed);
         } catch (NotDone e) {
-            unknown = "; whether " + failed.deployment() + " has changed is not known";
+            return takeBackAll(failed.deployment(), false);
         }
+        return takeBackAll(failed.deployment(), true);
+    }
+
+    /** The same after the change of a pool has failed, and for the pools before it too. */
+    String takeBackAfterPool(String failed, boolean wasRefused) {
+        return takeBackAll("pool " + failed, wasRefused);
+    }
+
+    private String takeBackAll(String failed, boolean isKnown) {
+        String unknown = isKnown ? "" : "; whether " + failed + " has changed is not known";
         if (isEmpty()) {
             return unknown.isEmpty() ? "nothing was changed" : unknown.substring(2);
         }
-        String names = made.stream().map(each -> each.step().deployment()).collect(Collectors.joining(", "));
+        String names = made.stream().map(Made::name).collect(Collectors.joining(", "));
         while (!isEmpty()) {
             try {
                 takeBack(made.element(), failed);
@@ -82,13 +100,12 @@ final class MadeSteps {
         }
     }
 
-    private void takeBack(Made change, Step failed) throws NotDone {
-        String before = change.step().judged().present();
-        String why = URLEncoder.encode("taken back, since " + failed.deployment() + " failed", StandardCharsets.UTF_8);
+    private void takeBack(Made change, String failed) throws NotDone {
+        String why = URLEncoder.encode("taken back, since " + failed + " failed", StandardCharsets.UTF_8);
         node.send(
-                before.isEmpty() ? "DELETE" : "PUT",
-                path(change.step()) + "?version=" + change.version() + "&reason=" + why,
-                before);
+                change.before().isEmpty() ? "DELETE" : "PUT",
+                change.path() + "?" + change.counter() + "=" + change.count() + "&reason=" + why,
+                change.before());
     }
 
     private static String path(Step step) {

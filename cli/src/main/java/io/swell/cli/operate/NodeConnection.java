@@ -119,7 +119,7 @@ public final class NodeConnection {
             return response.body();
         }
         String reason = reason(response);
-        throw new NotDone(uri + " refused: " + reason + nearest(reason));
+        throw new NotDone(uri + " refused: " + reason + nearest(reason), response.statusCode());
     }
 
     /** A hint if the refusal is about a misspelt name of a deployment; otherwise empty. */

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.node.management.view.NodeOrderView;
 import io.swell.node.management.view.OrderView;
 import io.swell.node.membership.LostNodes;
 import io.swell.shared.id.DeploymentId;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +90,33 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
                             ? "most of them are in this cluster"
                             : "node pools wait until most of them are in one cluster");
         });
+    }
+
+    public static OperatorRequest roll(String pool, boolean cancels, Optional<String> reason) {
+        return retire(
+                "/pools/" + pool + (cancels ? "/cancel-roll" : "/roll"),
+                reason,
+                "pool " + pool + (cancels ? ": the roll is cancelled" : ": its nodes are replaced, new ones first"));
+    }
+
+    /** Names the node by its id or its address. */
+    public static OperatorRequest drain(String node, boolean cancels, Optional<String> reason) {
+        String segment = URLEncoder.encode(node, StandardCharsets.UTF_8).replace("+", "%20");
+        return retire(
+                "/nodes/" + segment + (cancels ? "/cancel-drain" : "/drain"),
+                reason,
+                "node " + node
+                        + (cancels
+                                ? ": the drain is cancelled"
+                                : ": its replicas are replaced, and it is removed once its jobs have finished"));
+    }
+
+    private static OperatorRequest retire(String path, Optional<String> reason, String done) {
+        return new OperatorRequest(
+                path, Optional.of(with(object(), Optional.empty(), reason).toString()), (json, zone) -> {
+                    NodeAnswers.read(json, NodeOrderView.class);
+                    return List.of(done);
+                });
     }
 
     private static <T> OperatorRequest query(String path, Class<T> view, BiFunction<T, ZoneId, List<String>> text) {

@@ -6,7 +6,9 @@ import io.swell.cli.text.TextTable;
 import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
+import io.swell.shared.protocol.NodesStatus.PoolSettings;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.RollStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,7 @@ final class PoolText {
         List<String> lines = new ArrayList<>();
         for (PoolStatus pool : nodes.pools()) {
             lines.add(size(pool) + "; " + CostText.sentence(pool.usage()));
-            lines.addAll(troubles(pool));
+            lines.addAll(rollAndTroubles(pool));
         }
         nodes.troubles().forEach(trouble -> lines.add(printable(trouble)));
         return lines;
@@ -44,7 +46,13 @@ final class PoolText {
                     pool.maxNodes(),
                     Figures.seconds(pool.startMillis() / 1e3),
                     pool.spare()));
-            lines.addAll(troubles(pool));
+            PoolSettings settings = pool.settings().orElse(null);
+            if (settings != null) {
+                lines.add(
+                        "settings: " + (settings.revision() == 0 ? "file" : "applied, revision " + settings.revision())
+                                + (settings.version().isEmpty() ? "" : "; version " + printable(settings.version())));
+            }
+            lines.addAll(rollAndTroubles(pool));
             lines.addAll(table(pool.nodes()));
             lines.add("");
             lines.add(CostText.sentence(pool.usage()));
@@ -65,10 +73,21 @@ final class PoolText {
                 + (pool.managedBy().isEmpty() ? "" : " (sized by " + printable(pool.managedBy()) + ")");
     }
 
-    private static List<String> troubles(PoolStatus pool) {
-        return pool.troubles().stream()
-                .map(trouble -> "pool " + pool.name() + " is in trouble: " + printable(trouble))
-                .toList();
+    /** A roll that has stopped is among the pool's troubles. */
+    private static List<String> rollAndTroubles(PoolStatus pool) {
+        List<String> lines = new ArrayList<>();
+        RollStatus roll = pool.roll().orElse(null);
+        if (roll != null && !roll.stopped()) {
+            lines.add(roll(pool.name(), roll));
+        }
+        pool.troubles().forEach(trouble -> lines.add("pool " + pool.name() + " is in trouble: " + printable(trouble)));
+        return lines;
+    }
+
+    static String roll(String pool, RollStatus roll) {
+        return "pool " + pool + (roll.stopped() ? ": the roll has stopped with " : " rolls: ")
+                + (roll.nodes() - roll.left()) + " of " + CostText.nodes(roll.nodes()) + " replaced"
+                + (roll.why().isEmpty() ? "" : "; " + printable(roll.why()));
     }
 
     private static List<String> table(List<NodeStatus> nodes) {

@@ -14,6 +14,7 @@ import io.swell.controller.nodes.ProviderAnswer.Method;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.input.Failures;
 import java.util.ArrayDeque;
@@ -37,8 +38,12 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
     /** Everything it accepts. */
     public sealed interface Command {}
 
-    /** Makes the calls, and then lists the pool. */
-    public record Request(Call call, Consumer<ProviderAnswer> then) implements Command {}
+    /**
+     * Makes the calls, and then lists the pool.
+     *
+     * @param pool its present settings
+     */
+    public record Request(Call call, NodePoolConfig pool, Consumer<ProviderAnswer> then) implements Command {}
 
     private record Returned(Step step, @Nullable NodeListing listing) implements Command {}
 
@@ -54,7 +59,6 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
     private record Step(long number, Method method, @Nullable Change change) {}
 
     private final TimerScheduler<Command> timers;
-    private final NodePoolConfig pool;
     private final NodeProvider provider;
     private final ExecutorService thread;
     private final Queue<Request> requests = new ArrayDeque<>();
@@ -64,6 +68,10 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
     private final Map<Method, String> failures = new EnumMap<>(Method.class);
     private @Nullable Future<?> running;
     private long numbered;
+    private NodePoolConfig pool;
+
+    /** The size of nodes that the provider knows. Only its thread uses it. */
+    private ResourceAmounts told;
 
     /** Closes the provider when it ends. */
     public static Behavior<Command> create(NodePoolConfig pool, NodeProvider provider) {
@@ -76,6 +84,7 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
         super(context);
         this.timers = timers;
         this.pool = pool;
+        this.told = pool.resources();
         this.provider = provider;
         this.thread = Executors.newSingleThreadExecutor(task -> {
             Thread calling = new Thread(task, "swell-pool-" + pool.name());
@@ -103,13 +112,16 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
     private Behavior<Command> onRequest(Request request) {
         requests.add(request);
         if (requests.size() == 1) {
-            begin(request.call());
+            begin(request);
         }
         return this;
     }
 
-    private void begin(Call call) {
-        call.growTo().ifPresent(count -> add(Method.GROW, () -> provider.growTo(count)));
+    private void begin(Request request) {
+        Call call = request.call();
+        pool = request.pool();
+        ResourceAmounts size = pool.resources();
+        call.growTo().ifPresent(count -> add(Method.GROW, () -> grow(count, size)));
         call.cancelTo().ifPresent(count -> add(Method.CANCEL, () -> provider.cancelOrders(count)));
         call.remove().forEach(id -> add(Method.REMOVE, () -> provider.remove(id)));
         call.protect().forEach((id, busy) -> add(Method.PROTECT, () -> provider.protect(id, busy)));
@@ -125,6 +137,15 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
         ActorRef<Command> self = getContext().getSelf();
         timers.startSingleTimer(TimedOut.class, new TimedOut(step), pool.callTimeout());
         running = thread.submit(() -> self.tell(call(step)));
+    }
+
+    /** Runs on the provider's thread. */
+    private void grow(int count, ResourceAmounts size) throws Exception {
+        if (!size.equals(told)) {
+            provider.resourcesChanged(size);
+            told = size;
+        }
+        provider.growTo(count);
     }
 
     /** Runs on the provider's thread. */
@@ -167,7 +188,7 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
                 .accept(new ProviderAnswer(pool.name(), Optional.ofNullable(listing), Map.copyOf(failures)));
         failures.clear();
         if (!requests.isEmpty()) {
-            begin(requests.element().call());
+            begin(requests.element());
         }
         return this;
     }

@@ -42,8 +42,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SavedTexts {
 
-    /** The only applied entry that belongs to no deployment: the names of those have no dot. */
+    /** An applied entry that belongs to no deployment: the names of those have no dot. */
     private static final String INTERVAL = "metrics-pusher.interval";
+
+    /** Begins the name of a pool's applied entry. Nodes of version 0.3 keep it without reading. */
+    private static final String POOL = "node-pools.";
 
     /** What was measured of the node pools is saved like the state of a policy, which nodes of version 0.2 keep without reading. */
     static final String NODE_POOLS = "swell-node-pools";
@@ -111,7 +114,7 @@ public final class SavedTexts {
             }
             Optional<Term> writer = kind == Kind.APPLIED && name.equals(INTERVAL)
                     ? WrittenDuration.parse(text).map(any -> ownIntervals.contains(text) ? term : Term.NONE)
-                    : writer(kind, text).filter(any -> DeploymentId.isLegal(name));
+                    : writer(kind, name, text).filter(any -> isPool(kind, name) || DeploymentId.isLegal(name));
             if (writer.isEmpty()) {
                 unreadable.accept(name);
             } else if (!writer.get().equals(term)) {
@@ -157,9 +160,21 @@ public final class SavedTexts {
     /** The configurations that other controllers saved. */
     public Map<DeploymentId, AppliedDeployment> applied() {
         return read(Kind.APPLIED).entrySet().stream()
-                .filter(entry -> !entry.getKey().equals(INTERVAL))
+                .filter(entry -> DeploymentId.isLegal(entry.getKey()))
                 .collect(Collectors.toMap(
                         entry -> new DeploymentId(entry.getKey()), entry -> AppliedDeployment.parse(entry.getValue())));
+    }
+
+    /** The settings and orders of pools that other controllers saved. */
+    public List<SavedPool> pools() {
+        return read(Kind.APPLIED).entrySet().stream()
+                .filter(entry -> isPool(Kind.APPLIED, entry.getKey()))
+                .map(entry -> SavedPool.parse(entry.getKey().substring(POOL.length()), entry.getValue()))
+                .toList();
+    }
+
+    private static boolean isPool(Kind kind, String name) {
+        return kind == Kind.APPLIED && name.startsWith(POOL);
     }
 
     /** What another controller saved in place of {@code metrics-pusher.interval}. */
@@ -243,7 +258,30 @@ public final class SavedTexts {
             AppliedDeployment applied,
             ActorContext<ControllerCommand> controller,
             Function<Boolean, ControllerCommand> then) {
-        Change change = change(Kind.APPLIED, deployment.name(), applied.text(), applied.atMillis());
+        writeThen(change(Kind.APPLIED, deployment.name(), applied.text(), applied.atMillis()), controller, then);
+    }
+
+    /** Saves the progress of a roll or a drain. */
+    public void save(SavedPool pool) {
+        write(change(Kind.APPLIED, POOL + pool.orders().pool(), pool.text(), DECIDED), TO_MAJORITY);
+    }
+
+    /**
+     * Saves an operator's change of a pool, or an order for its nodes.
+     *
+     * @param commandMillis when it was given, in milliseconds since 1970
+     * @param then makes the controller's message of whether a majority has saved it
+     */
+    public void save(
+            SavedPool pool,
+            long commandMillis,
+            ActorContext<ControllerCommand> controller,
+            Function<Boolean, ControllerCommand> then) {
+        writeThen(change(Kind.APPLIED, POOL + pool.orders().pool(), pool.text(), commandMillis), controller, then);
+    }
+
+    private void writeThen(
+            Change change, ActorContext<ControllerCommand> controller, Function<Boolean, ControllerCommand> then) {
         ControllerData.adapter(controller)
                 .askUpdate(
                         ask -> update(List.of(change), TO_MAJORITY, ask),
@@ -321,7 +359,7 @@ public final class SavedTexts {
         if (present == null) {
             return change.text() != null;
         }
-        Term writer = writer(change.kind(), present).orElse(term);
+        Term writer = writer(change.kind(), change.name(), present).orElse(term);
         if (change.kind() == Kind.POLICY) {
             return term.mayReplace(writer);
         }
@@ -330,13 +368,16 @@ public final class SavedTexts {
     }
 
     /** The term of the controller that saved a text; empty if the text has none that can be read. */
-    private static Optional<Term> writer(Kind kind, String text) {
+    private static Optional<Term> writer(Kind kind, String name, String text) {
         try {
             return Optional.of(
                     switch (kind) {
                         case TERM -> TermAcquisition.parse(text);
                         case TARGET -> GrantedTarget.parse(text).term();
-                        case APPLIED -> AppliedDeployment.parse(text).term();
+                        case APPLIED ->
+                            isPool(kind, name)
+                                    ? SavedPool.parse(name, text).term()
+                                    : AppliedDeployment.parse(text).term();
                         case POLICY -> KeptState.parse(text).term();
                     });
         } catch (IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
+import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
@@ -52,6 +53,7 @@ public final class StatusBoard {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final NodeScaler nodes;
+    private final PoolStatuses pools;
     private final DeployedSpecs specs;
     private final DeploymentStatuses statuses;
     private long reports;
@@ -72,12 +74,14 @@ public final class StatusBoard {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             NodeScaler nodes,
+            AppliedPools pools,
             DeployedSpecs specs,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.nodes = nodes;
+        this.pools = new PoolStatuses(nodes.planner(), pools);
         this.specs = specs;
         this.statuses = new DeploymentStatuses(autoscaler, fleet, specs, wallOffsetMicros);
     }
@@ -125,7 +129,7 @@ public final class StatusBoard {
                 pager.deployments(),
                 pager.processes(),
                 new MessageCounts(reports, heartbeats, urgent, snapshots, refusedEntries, hostReports),
-                from.equals(StatusPage.Cursor.START) ? nodes.planner().status() : Optional.empty());
+                from.equals(StatusPage.Cursor.START) ? pools.all() : Optional.empty());
         return new StatusPage(status, pager.next(), pager.isLast());
     }
 
@@ -146,9 +150,7 @@ public final class StatusBoard {
                         .toList(),
                 autoscaler.load().view(nowMicros),
                 Map.copyOf(decisions),
-                nodes.planner().hasPools()
-                        ? Optional.of(nodes.planner().status().orElse(NodesStatus.UNKNOWN))
-                        : Optional.empty());
+                nodes.planner().hasPools() ? Optional.of(pools.all().orElse(NodesStatus.UNKNOWN)) : Optional.empty());
     }
 
     private OfDeployment metrics(DeploymentConfig config) {

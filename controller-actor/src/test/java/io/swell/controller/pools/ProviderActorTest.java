@@ -16,6 +16,7 @@ import io.swell.provider.NodeListing;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,6 +68,11 @@ class ProviderActorTest {
         }
 
         @Override
+        public void resourcesChanged(ResourceAmounts resources) {
+            calls.accept("resources " + resources.amounts());
+        }
+
+        @Override
         public void close() {
             calls.accept("close");
         }
@@ -100,6 +106,7 @@ class ProviderActorTest {
     private ProviderActor.Request request(String... remove) {
         return new ProviderActor.Request(
                 new Call("general", OptionalInt.of(3), OptionalInt.empty(), List.of(remove), Map.of()),
+                pool(config("")),
                 answers.getRef()::tell);
     }
 
@@ -118,6 +125,17 @@ class ProviderActorTest {
                 .isEqualTo(new ProviderAnswer("general", new NodeListing(3, List.of())));
         KIT.stop(actor);
         calls.expectMessage(LONG, "close");
+    }
+
+    @Test
+    void tellsTheProviderOfAnAppliedSizeOnceBeforeItGrows() {
+        ActorRef<ProviderActor.Command> actor = actor();
+        var resized = new ProviderActor.Request(request().call(), pool(config("resources.cpu = 8")), answer -> {});
+        actor.tell(resized);
+        actor.tell(resized);
+
+        assertThat(calls.receiveSeveralMessages(5, LONG))
+                .containsExactly("resources {cpu=8.0}", "grow 3", "list", "grow 3", "list");
     }
 
     @Test

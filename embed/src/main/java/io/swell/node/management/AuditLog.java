@@ -28,10 +28,20 @@ final class AuditLog {
      */
     static void ordered(
             HttpRequest request, Visitor visitor, Object deployment, String what, String reason, StatusCode status) {
+        orderedFor(request, visitor, "deployment=" + deployment, what, reason, status);
+    }
+
+    /**
+     * The same for any subject.
+     *
+     * @param subject such as {@code pool=general}
+     */
+    static void orderedFor(
+            HttpRequest request, Visitor visitor, String subject, String what, String reason, StatusCode status) {
         LOG.info(
-                "order={} deployment={} by={} from={} reason={} status={}",
+                "order={} {} by={} from={} reason={} status={}",
                 LogText.quoted(what),
-                deployment,
+                subject,
                 visitor,
                 address(request),
                 LogText.quoted(reason),

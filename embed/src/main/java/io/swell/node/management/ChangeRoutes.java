@@ -79,14 +79,23 @@ final class ChangeRoutes {
      * @throws BadInput if the reason is too long
      */
     static Change read(HttpRequest request) {
-        ObjectNode parameters = QueryString.fields(request, parametersOf(request));
+        return read(request, parametersOf(request), "version");
+    }
+
+    /**
+     * The same for other parameters.
+     *
+     * @param counter the one that names the change which the sender has seen
+     */
+    static Change read(HttpRequest request, Set<String> known, String counter) {
+        ObjectNode parameters = QueryString.fields(request, known);
         List<String> problems = new ArrayList<>();
         String reason = OrderBody.reason(parameters.get("reason"), problems);
         if (!problems.isEmpty()) {
             throw new BadInput(problems);
         }
         return new Change(
-                version(parameters), isDryRun(parameters), canary(parameters), canaryTime(parameters), reason);
+                version(parameters, counter), isDryRun(parameters), canary(parameters), canaryTime(parameters), reason);
     }
 
     private static Set<String> parametersOf(HttpRequest request) {
@@ -142,10 +151,10 @@ final class ChangeRoutes {
         return JsonResponses.ok(new IntervalView(DurationText.of(answer.before()), DurationText.of(interval)));
     }
 
-    private static long version(ObjectNode parameters) {
-        JsonNode version = parameters.path("version");
+    private static long version(ObjectNode parameters, String key) {
+        JsonNode version = parameters.path(key);
         if (!version.isMissingNode() && !version.canConvertToExactIntegral()) {
-            throw Refusal.badRequest("version", "must be a whole number", version.asText());
+            throw Refusal.badRequest(key, "must be a whole number", version.asText());
         }
         return version.asLong(ChangeDeployment.ANY);
     }

@@ -13,9 +13,11 @@ import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ConfigurationAnswer;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
+import io.swell.shared.protocol.ControllerCommand.ChangePool;
 import io.swell.shared.protocol.ControllerCommand.GetConfiguration;
 import io.swell.shared.protocol.ControllerCommand.GetDeployment;
 import io.swell.shared.protocol.ControllerCommand.GetHosts;
+import io.swell.shared.protocol.ControllerCommand.OrderNodes;
 import io.swell.shared.protocol.ControllerCommand.PauseScaling;
 import io.swell.shared.protocol.ControllerCommand.ResumeScaling;
 import io.swell.shared.protocol.ControllerCommand.ScaleByHand;
@@ -25,6 +27,7 @@ import io.swell.shared.protocol.HostsAnswer;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.IntervalAnswer;
 import io.swell.shared.protocol.OrderAnswer;
+import io.swell.shared.protocol.PoolAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -139,6 +142,21 @@ public final class ControllerClient {
             Duration canaryTime) {
         return order(replyTo -> new ChangeDeployment(
                 deployment, configuration, version, dryRun, canaryShare, canaryTime.toMillis(), replyTo));
+    }
+
+    /**
+     * Applies settings to a pool.
+     *
+     * @param settings as {@link io.swell.shared.config.PoolSettingsText} has them
+     * @param revision the latest that the caller has seen; {@link ChangeDeployment#ANY} for any
+     */
+    public CompletionStage<PoolAnswer> changePool(String pool, String settings, long revision, boolean dryRun) {
+        return order(replyTo -> new ChangePool(pool, settings, revision, dryRun, replyTo));
+    }
+
+    /** Rolls a pool or drains a node, or cancels that. */
+    public CompletionStage<PoolAnswer> orderNodes(OrderNodes.Action action, String name) {
+        return order(replyTo -> new OrderNodes(action, name, replyTo));
     }
 
     /** The latest answers, for times without a controller. */

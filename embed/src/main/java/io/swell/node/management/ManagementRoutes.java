@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * POST /deployments/NAME/call     {@link CallRoutes}
  * PUT, DELETE /deployments/NAME   {@link ChangeRoutes}
  * POST /lost-nodes                {@link LostNodesRoute}
+ * /pools/…, /nodes/…              {@link PoolRoutes}
  * </pre>
  *
  * Other paths belong to {@link ManagementPart}s and the {@link LoginPage}. Fields of a body may also be parameters of the
@@ -87,6 +88,7 @@ final class ManagementRoutes {
     private final LoginPage login;
     private final List<ManagementPart.Answers> parts;
     private final ChangeRoutes changes;
+    private final PoolRoutes pools;
     private final CallRoutes calls;
     private final String timeout;
 
@@ -106,6 +108,7 @@ final class ManagementRoutes {
         this.access = access;
         this.login = new LoginPage(access, system);
         this.timeout = DurationText.of(settings.controllerTimeout());
+        this.pools = new PoolRoutes(system, controller, timeout);
     }
 
     /** Answers a request. Never fails: errors become responses. */
@@ -145,6 +148,9 @@ final class ManagementRoutes {
         }
         if (path.size() == 2 && path.get(1).equals(LostNodesRoute.PATH)) {
             return declareLost(request, visitor);
+        }
+        if (path.size() >= 2 && PoolRoutes.ROOTS.contains(path.get(1))) {
+            return pools.answer(request, visitor);
         }
         if (path.size() < 2 || path.size() > 4 || !path.get(1).equals(ROOT)) {
             throw notFound(request);
@@ -319,7 +325,7 @@ final class ManagementRoutes {
     }
 
     /** The status of the response to a request that ended this way. */
-    private static StatusCode status(@Nullable Throwable failure) {
+    static StatusCode status(@Nullable Throwable failure) {
         if (failure == null) {
             return StatusCodes.OK;
         }
@@ -392,7 +398,7 @@ final class ManagementRoutes {
         return new DeploymentId(name);
     }
 
-    private static void require(HttpRequest request, HttpMethod method) {
+    static void require(HttpRequest request, HttpMethod method) {
         if (!request.method().equals(method)) {
             throw Refusal.onlyAllows(method, request.method());
         }

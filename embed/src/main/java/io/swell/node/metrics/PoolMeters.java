@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.RollStatus;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.HashMap;
@@ -35,7 +36,14 @@ final class PoolMeters {
                     .pricePerHour()),
             new PoolFigure(
                     "swell.pool.troubles", "Reasons why the pool cannot add or remove nodes.", pool -> pool.troubles()
-                            .size()));
+                            .size()),
+            new PoolFigure("swell.pool.max.nodes", "The setting max-nodes.", PoolStatus::maxNodes),
+            new PoolFigure("swell.pool.outdated.nodes", "Nodes that a roll has yet to replace.", pool -> roll(pool)
+                    .left()),
+            new PoolFigure(
+                    "swell.pool.roll.stopped",
+                    "1 if a roll has stopped, because new nodes or their replicas failed.",
+                    pool -> roll(pool).stopped() ? 1 : 0));
 
     /** @param deployment empty unless the use is replicas */
     private record Account(String pool, String use, String deployment) {}
@@ -54,6 +62,10 @@ final class PoolMeters {
                 MultiGauge.builder(figure.name())
                         .description(figure.description())
                         .register(registry)));
+    }
+
+    private static RollStatus roll(PoolStatus pool) {
+        return pool.roll().orElse(new RollStatus(0, 0, false, ""));
     }
 
     /** @param pools none if the controller has not planned yet */

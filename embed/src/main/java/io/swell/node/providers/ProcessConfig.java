@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
-import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +31,9 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
     }
 
     /** The settings in which a process differs from the node that starts it. */
-    static Config differences(Config parent, NodePoolConfig pool, String id, List<String> seeds) {
+    static Config differences(Config parent, String pool, ResourceAmounts size, String id, List<String> seeds) {
         Map<String, Object> own = new LinkedHashMap<>();
-        own.put("akka.cluster.roles", List.of("replica", "handle", rolePrefix(pool.name()) + id));
+        own.put("akka.cluster.roles", List.of("replica", "handle", rolePrefix(pool) + id));
         own.put("akka.cluster.seed-nodes", seeds);
         own.put("akka.remote.artery.canonical.port", 0);
         own.put("akka.remote.artery.bind.port", "");
@@ -47,11 +47,10 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
                         .toList());
         own.put("swell.management.enabled", false);
         own.put("swell.http.enabled", false);
-        own.put("swell.replica-host.pool", pool.name());
+        own.put("swell.replica-host.pool", pool);
         own.put("swell.replica-host.node-id", id);
         Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));
-        pool.resources()
-                .amounts()
+        size.amounts()
                 .forEach((name, amount) ->
                         resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));
         return ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));

@@ -14,6 +14,7 @@ import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import io.swell.worker.Backoff;
@@ -62,10 +63,12 @@ public final class ProcessesProvider implements NodeProvider {
     private final Set<String> ended = new HashSet<>();
 
     private @Nullable ActorSystem<?> system;
+    private ResourceAmounts resources;
     private int crashesInRow;
 
     public ProcessesProvider(NodePoolConfig pool) {
         this.pool = pool;
+        this.resources = pool.resources();
         this.settings = ProviderSection.read(
                 pool,
                 section -> new Settings(
@@ -136,6 +139,11 @@ public final class ProcessesProvider implements NodeProvider {
     }
 
     @Override
+    public synchronized void resourcesChanged(ResourceAmounts applied) {
+        resources = applied;
+    }
+
+    @Override
     public synchronized void growTo(int count) throws IOException {
         if (CoordinatedShutdown.get(system()).getShutdownReason().isPresent()) {
             return;
@@ -151,7 +159,7 @@ public final class ProcessesProvider implements NodeProvider {
         Config parent = system().settings().config();
         for (int ordered = list().ordered(); ordered < count; ordered++) {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
-            Config own = ProcessConfig.differences(parent, pool, id, seeds());
+            Config own = ProcessConfig.differences(parent, pool.name(), resources, id, seeds());
             ProcessConfig config = new ProcessConfig(
                     system().name(),
                     settings.mainClass().orElse(""),

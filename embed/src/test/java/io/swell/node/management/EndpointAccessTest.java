@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,21 @@ class EndpointAccessTest {
         LoggingTestKit.info("order=\"resume\" deployment=echo by=viewer:board from=127.0.0.1 reason=\"\" status=403")
                 .withOccurrences(1)
                 .expect(node.system(), () -> sent(refused));
+    }
+
+    @Test
+    void aViewerChangesNoPoolAndRetiresNoNode() throws Exception {
+        Map.of(
+                        "order=\"apply\" pool=general",
+                        bearer(VIEWER, "/pools/general").PUT(BodyPublishers.ofString("{}")),
+                        "order=\"roll\" pool=general",
+                        bearer(VIEWER, "/pools/general/roll").POST(BodyPublishers.noBody()),
+                        "order=\"drain\" node=\"i-1\"",
+                        bearer(VIEWER, "/nodes/i-1/drain").POST(BodyPublishers.noBody()))
+                .forEach((line, request) -> LoggingTestKit.info(
+                                line + " by=viewer:board from=127.0.0.1 reason=\"\" status=403")
+                        .withOccurrences(1)
+                        .expect(node.system(), () -> sent(request)));
     }
 
     @Test

@@ -3,11 +3,14 @@ package io.swell.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.shared.protocol.NodesStatus.PoolSettings;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.RollStatus;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PoolMetersTest {
@@ -40,6 +43,9 @@ class PoolMetersTest {
                 .isEqualTo(1);
         assertThat(registry.get("swell.pool.price.per.hour").gauge().value()).isEqualTo(0.17);
         assertThat(registry.get("swell.pool.fixed.nodes").gauge().value()).isEqualTo(2);
+        assertThat(registry.get("swell.pool.max.nodes").gauge().value()).isEqualTo(9);
+        assertThat(registry.get("swell.pool.outdated.nodes").gauge().value()).isEqualTo(2);
+        assertThat(registry.get("swell.pool.roll.stopped").gauge().value()).isEqualTo(1);
 
         meters.hide();
         assertThat(registry.find("swell.pool.troubles").gauges()).isEmpty();
@@ -50,8 +56,8 @@ class PoolMetersTest {
                 .billed(0, 2);
         meters.show(
                 new Term(term, 1),
-                List.of(new PoolStatus(
-                        "general", "external", 0, 9, 3, 4, 0, 0, "", List.of("quota"), List.of(), usage)));
+                List.of(new PoolStatus("general", "external", 0, 9, 3, 4, 0, 0, "", List.of("quota"), List.of(), usage)
+                        .with(List.of(), new PoolSettings("", 0), Optional.of(new RollStatus(3, 2, true, "quota")))));
     }
 
     private double seconds(String label, String value) {

@@ -26,7 +26,11 @@ class ProcessStartTest {
                 acme.password = "two\\nlines ${ü}"
                 """);
         Config own = ProcessConfig.differences(
-                parent, SwellSettings.fromConfig(parent).nodePools().get(0), "general-1", List.of("seed"));
+                parent,
+                "general",
+                SwellSettings.fromConfig(parent).nodePools().get(0).resources(),
+                "general-1",
+                List.of("seed"));
 
         String line = new ProcessConfig("acme", "", List.of(), ProcessConfig.merge(parent, own), own).render();
         Config child = ProcessConfig.parse(line).whole();

@@ -67,3 +67,24 @@ export function svg(tag, attributes, ...children) {
   fill(element, ...children);
   return element;
 }
+
+/**
+ * Keeps one child for each key. A child stays in place while its key does, so that it keeps the focus.
+ *
+ * @template {{element: HTMLElement}} T
+ * @param {Element} parent
+ * @param {(key: string) => T} create
+ * @returns {(keys: string[]) => T[]} shows the children of these keys, and returns them
+ */
+export function keyed(parent, create) {
+  /** @type {Map<string, T>} */
+  let known = new Map();
+  return (keys) => {
+    const children = keys.map((key) => known.get(key) ?? create(key));
+    known = new Map(keys.map((key, i) => [key, children[i]]));
+    if (children.length !== parent.children.length || children.some((child, i) => child.element !== parent.children[i])) {
+      parent.replaceChildren(...children.map((child) => child.element));
+    }
+    return children;
+  };
+}

@@ -1,8 +1,9 @@
 // The nodes of the cluster: their state, their replicas, and their free resources.
 
-import { fill, h, say } from "./dom.js";
+import { fill, h, keyed, say } from "./dom.js";
 import { count, duration, number } from "./format.js";
 import { band } from "./overview.js";
+import { poolOrders } from "./pool-orders.js";
 import { poolCard } from "./pools.js";
 
 /** @typedef {import("./types.js").ClusterNode} ClusterNode */
@@ -40,14 +41,16 @@ export function nodes() {
   const about = h("p", { class: "about" });
   const cards = h("div");
   const heads = ["Node", "Roles", "Last report", "Replicas", "Declared", "Measured", "Runs"];
-  /** @type {Map<string, {element: HTMLElement, update: (node: ClusterNode) => void}>} */
-  const rows = new Map();
+  const orders = poolOrders();
+  const poolCards = keyed(cards, (name) => poolCard(name, orders.confirm));
+  const rows = keyed(body, rowOf);
 
   /** @param {import("./types.js").Nodes} message */
   function show({ header, nodes: all, pools, indispensable }) {
     numbers.show(header);
     if (!header.away) {
-      fill(cards, ...(pools?.pools ?? []).map((pool) => poolCard(pool, header.at)));
+      const present = pools?.pools ?? [];
+      poolCards(present.map((pool) => pool.name)).forEach((card, i) => card.update(present[i], header.at));
     }
     if (header.controller.since > 0) {
       const age = duration(Math.max(0, header.at - header.controller.since) / 1000);
@@ -55,15 +58,7 @@ export function nodes() {
       about.classList.toggle("fragile", indispensable.length > 0);
     }
     const order = [...all].sort((one, other) => trouble(other) - trouble(one) || (one.address < other.address ? -1 : 1));
-    for (const node of order) {
-      const row = rows.get(node.address) ?? rowOf();
-      rows.set(node.address, row);
-      row.update(node);
-    }
-    const elements = order.map((node) => /** @type {{element: HTMLElement}} */ (rows.get(node.address)).element);
-    if (elements.length !== body.children.length || elements.some((element, i) => element !== body.children[i])) {
-      body.replaceChildren(...elements);
-    }
+    rows(order.map((node) => node.address)).forEach((row, i) => row.update(order[i]));
   }
 
   return {
@@ -73,6 +68,7 @@ export function nodes() {
       numbers.element,
       numbers.troubles,
       cards,
+      orders.dialog,
       about,
       h(
         "section",

@@ -1,33 +1,70 @@
 // A node pool: its size over time, what it has cost, and why each node stays.
 
-import { h, svg } from "./dom.js";
+import { fill, h, keyed, say, svg } from "./dom.js";
 import { clock, count, duration, moment, percent, plural } from "./format.js";
 
 /** @typedef {import("./types.js").Pool} Pool */
+/** @typedef {import("./types.js").PoolNode} PoolNode */
 /** @typedef {import("./types.js").Usage} Usage */
+/** @typedef {import("./pool-orders.js").Confirm} Confirm */
 
 const MOST_DEPLOYMENTS = 6;
 
 /**
- * @param {Pool} pool
- * @param {number} at milliseconds since 1970
+ * The card of a pool. Its buttons outlast each update, so that they keep the focus and lose no click.
+ *
+ * @param {string} name
+ * @param {Confirm} confirm
  */
-export function poolCard(pool, at) {
-  const facts = [
+export function poolCard(name, confirm) {
+  const facts = h("span", { class: "soft" });
+  const progress = h("span", { class: "held" });
+  const cancel = h("button", { onclick: () => confirm("cancel-roll", name) }, "Cancel the roll …");
+  const orders = h("div", { class: "orders" }, progress, cancel, h("button", { onclick: () => confirm("roll", name) }, "Roll …"));
+  const cost = h("div", { class: "cost" });
+  const nodes = nodeTable(confirm);
+  const element = h("section", { class: "card pool", "aria-label": "Pool " + name }, h("h2", {}, "Pool " + name, facts), orders, cost, nodes.element);
+
+  /**
+   * @param {Pool} pool
+   * @param {number} at milliseconds since 1970
+   */
+  function update(pool, at) {
+    const takesOrders = Boolean(pool.settings) && !pool.managedBy;
+    say(facts, summary(pool));
+    say(progress, pool.roll ? rolling(pool.roll) : "");
+    progress.classList.toggle("bad", Boolean(pool.roll?.stopped));
+    orders.hidden = !takesOrders;
+    cancel.hidden = !pool.roll;
+    fill(cost, h("p", { class: "saving" }, saving(pool.usage)), chart(pool, at), bill(pool.usage));
+    nodes.update(pool.nodes, takesOrders);
+  }
+
+  return { element, update };
+}
+
+/** @param {Pool} pool */
+function summary(pool) {
+  return [
     plural(pool.count, "node") + (pool.wanted === pool.count ? "" : `, needs ${count(pool.wanted)}`),
     `${count(pool.minNodes)} to ${count(pool.maxNodes)} from ${pool.provider}`,
     `a node starts in ${duration(pool.startMillis / 1000)}`,
     pool.managedBy && `sized by ${pool.managedBy}`,
-  ];
-  return h(
-    "section",
-    { class: "card pool", "aria-label": "Pool " + pool.name },
-    h("h2", {}, "Pool " + pool.name, h("span", { class: "soft" }, facts.filter(Boolean).join(" · "))),
-    h("p", { class: "saving" }, saving(pool.usage)),
-    chart(pool, at),
-    bill(pool.usage),
-    pool.nodes.length > 0 && reasons(pool.nodes),
-  );
+    pool.settings?.version && `version ${pool.settings.version}`,
+    pool.settings?.revision && `applied, revision ${pool.settings.revision}`,
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+/**
+ * A roll in a sentence. Why it has stopped is among the pool's troubles.
+ *
+ * @param {import("./types.js").Roll} roll
+ */
+export function rolling({ nodes, left, stopped, why }) {
+  const replaced = `${count(nodes - left)} of ${plural(nodes, "node")} replaced`;
+  return stopped ? `The roll has stopped with ${replaced}` : `Rolling: ${replaced}${why && "; " + why}`;
 }
 
 /** @param {number} value @param {number} digits */
@@ -123,14 +160,45 @@ function bill(usage) {
   );
 }
 
-/** @param {import("./types.js").PoolNode[]} nodes */
-function reasons(nodes) {
-  return h(
-    "table",
-    { class: "reasons" },
-    h("tr", { class: "soft" }, ...["Node", "Address", "State", "Replicas", "Used", "Why it stays"].map((head) => h("th", {}, head))),
-    ...nodes.map((node) =>
-      h("tr", {}, ...[node.id, node.address || "–", node.state, count(node.replicas), percent(node.used), node.why].map((cell) => h("td", {}, cell))),
-    ),
-  );
+/** @param {Confirm} confirm */
+function nodeTable(confirm) {
+  const heads = ["Node", "Address", "State", "Replicas", "Used", "Why it stays", ""];
+  const body = h("tbody");
+  const element = h("table", { class: "reasons" }, h("thead", {}, h("tr", { class: "soft" }, ...heads.map((head) => h("th", {}, head)))), body);
+  const rows = keyed(body, (id) => nodeRow(id, confirm));
+
+  /**
+   * @param {PoolNode[]} nodes
+   * @param {boolean} takesOrders
+   */
+  function update(nodes, takesOrders) {
+    element.hidden = nodes.length === 0;
+    rows(nodes.map((node) => node.id)).forEach((row, i) => row.update(nodes[i], takesOrders));
+  }
+
+  return { element, update };
+}
+
+/**
+ * @param {string} id
+ * @param {Confirm} confirm
+ */
+function nodeRow(id, confirm) {
+  let isDrained = false;
+  const cells = Array.from({ length: 5 }, () => h("td"));
+  const button = h("button", { onclick: () => confirm(isDrained ? "cancel-drain" : "drain", id) });
+  const element = h("tr", {}, h("td", {}, id), ...cells, h("td", {}, h("div", { class: "orders" }, button)));
+
+  /**
+   * @param {PoolNode} node
+   * @param {boolean} takesOrders
+   */
+  function update(node, takesOrders) {
+    [node.address || "–", node.state, count(node.replicas), percent(node.used), node.why].forEach((text, i) => say(cells[i], text));
+    isDrained = node.retiring === "drained";
+    say(button, isDrained ? "Keep …" : "Drain …");
+    button.hidden = !takesOrders || node.state === "sealed" || node.state === "ending";
+  }
+
+  return { element, update };
 }

@@ -75,7 +75,9 @@
  * @property {string[]} deployments
  */
 
-/** @typedef {{id: string, address: string, state: string, replicas: number, used: number, why: string}} PoolNode */
+/** @typedef {{id: string, address: string, state: string, replicas: number, used: number, why: string, retiring: string}} PoolNode */
+
+/** @typedef {{nodes: number, left: number, stopped: boolean, why: string}} Roll */
 
 /**
  * @typedef {object} Usage node-seconds of a pool, by what they were paid for
@@ -104,6 +106,8 @@
  * @property {PoolNode[]} nodes
  * @property {Usage} usage
  * @property {{stepSeconds: number, paid: number[], used: number[]}} timeline
+ * @property {{version: string, revision: number}} [settings] absent with a controller of version 0.3
+ * @property {Roll} [roll]
  */
 
 /** @typedef {{header: Header, nodes: ClusterNode[], pools: {pools: Pool[]} | null, indispensable: string[]}} Nodes */

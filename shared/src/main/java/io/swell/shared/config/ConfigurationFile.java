@@ -126,11 +126,52 @@ public final class ConfigurationFile {
 
     /** How often processes report load, if the file sets it; otherwise empty. */
     public Optional<Duration> reportInterval() {
-        Duration interval = settings().metricsPusher().interval();
+        Duration interval = anySettings().metricsPusher().interval();
         boolean isSet = !Origins.isReference(withDefaults(file, config)
                 .getValue("swell.metrics-pusher.interval")
                 .origin());
         return isSet ? Optional.of(interval) : Optional.empty();
+    }
+
+    /**
+     * A pool of the file.
+     *
+     * @param namesProvider whether the file says anything about its provider
+     */
+    public record DeclaredPool(NodePoolConfig config, boolean namesProvider) {}
+
+    /**
+     * The pools of the file, which need not declare a deployment.
+     *
+     * @throws InvalidConfiguration with everything that is wrong
+     */
+    public List<DeclaredPool> pools() {
+        return anySettings().nodePools().stream()
+                .map(pool -> new DeclaredPool(pool, namesProvider(pool)))
+                .toList();
+    }
+
+    private boolean namesProvider(NodePoolConfig pool) {
+        Config whole = withDefaults(file, config);
+        String own = whole.hasPath(pool.path() + ".provider") ? pool.path() : "swell.node-pool-defaults";
+        return whole.hasPath(pool.providerPath())
+                || !Origins.isReference(whole.getValue(own + ".provider").origin());
+    }
+
+    /** Whether the file declares pools and no deployment. False if it is invalid. */
+    public boolean hasOnlyPools() {
+        try {
+            SwellSettings settings = anySettings();
+            return settings.deployments().isEmpty() && !settings.nodePools().isEmpty();
+        } catch (InvalidConfiguration e) {
+            return false;
+        }
+    }
+
+    private SwellSettings anySettings() {
+        return resolved(ConfigFactory.defaultOverrides()
+                .withFallback(config)
+                .withFallback(ConfigFactory.defaultReferenceUnresolved()));
     }
 
     /**
@@ -202,14 +243,18 @@ public final class ConfigurationFile {
         return settingsOf(ConfigFactory.defaultOverrides().withFallback(config).withFallback(root));
     }
 
-    private SwellSettings settingsOf(Config unresolved) {
+    private SwellSettings resolved(Config unresolved) {
         Config whole;
         try {
             whole = ConfigurationLimits.resolve(file.toString(), unresolved);
         } catch (ConfigException e) {
             throw InvalidConfiguration.unreadable(file.toString(), e);
         }
-        SwellSettings settings = ConfigurationLimits.within(file.toString(), () -> SwellSettings.fromConfig(whole));
+        return ConfigurationLimits.within(file.toString(), () -> SwellSettings.fromConfig(whole));
+    }
+
+    private SwellSettings settingsOf(Config unresolved) {
+        SwellSettings settings = resolved(unresolved);
         if (settings.deployments().isEmpty()) {
             throw new InvalidConfiguration(
                     List.of(new ConfigProblem(file.toString(), "must declare a deployment", "", "")));

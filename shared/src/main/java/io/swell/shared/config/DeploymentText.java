@@ -138,8 +138,13 @@ public final class DeploymentText {
 
     /** Differences in order of key; none for equal configurations. */
     public static List<Difference> differences(DeploymentConfig before, DeploymentConfig after) {
-        Map<String, String> old = flat(values(before));
-        Map<String, String> changed = flat(values(after));
+        return differences(values(before), values(after));
+    }
+
+    /** The same for any values, with sections as maps. */
+    static List<Difference> differences(Map<String, Object> before, Map<String, Object> after) {
+        Map<String, String> old = flat(before);
+        Map<String, String> changed = flat(after);
         TreeSet<String> keys = new TreeSet<>(old.keySet());
         keys.addAll(changed.keySet());
         return keys.stream()
@@ -166,7 +171,7 @@ public final class DeploymentText {
                 : ConfigValueFactory.fromAnyRef(text.equals("null") ? null : text, source);
     }
 
-    private static ConfigObject parse(String json) {
+    static ConfigObject parse(String json) {
         return parse(json, "configuration");
     }
 

@@ -148,6 +148,26 @@ public record NodePoolConfig(
         return path() + "." + sectionOf(provider);
     }
 
+    NodePoolConfig withProviderOf(NodePoolConfig other) {
+        return new NodePoolConfig(
+                name,
+                other.provider,
+                other.providerConfig,
+                resources,
+                minNodes,
+                maxNodes,
+                spare,
+                keepEmpty,
+                pricePerHour,
+                startTime,
+                startTimeout,
+                pollInterval,
+                callTimeout,
+                version,
+                moveReplicas,
+                maxRetiring);
+    }
+
     private static String pathOf(String name) {
         return "swell.node-pools." + ConfigUtil.joinPath(name);
     }
@@ -173,7 +193,7 @@ public record NodePoolConfig(
         return read;
     }
 
-    private static Optional<NodePoolConfig> read(String name, ConfigSection section) {
+    static Optional<NodePoolConfig> read(String name, ConfigSection section) {
         permitProviderSections(section);
         String provider = section.text("provider");
         String own = sectionOf(provider);

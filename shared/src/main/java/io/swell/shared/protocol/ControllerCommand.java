@@ -362,6 +362,37 @@ public sealed interface ControllerCommand {
             implements ControllerCommand, WireMessage {}
 
     /**
+     * Changes the settings of a pool. Answered with {@link PoolAnswer}, as is the next one. Version 0.3 can read neither.
+     *
+     * @param settings as {@link io.swell.shared.config.PoolSettingsText} has them
+     * @param revision the one the operator has seen, or {@link ChangeDeployment#ANY}
+     * @param dryRun whether only to answer what would change
+     */
+    record ChangePool(String pool, String settings, long revision, boolean dryRun, ActorRef<PoolAnswer> replyTo)
+            implements ControllerCommand, WireMessage {}
+
+    /**
+     * Retires nodes, or takes that back.
+     *
+     * @param name of the pool for a roll; the id or the address of the node for a drain
+     */
+    record OrderNodes(Action action, String name, ActorRef<PoolAnswer> replyTo)
+            implements ControllerCommand, WireMessage {
+
+        /** What the operator wants. */
+        public enum Action {
+            ROLL,
+            CANCEL_ROLL,
+            DRAIN,
+            CANCEL_DRAIN;
+
+            public boolean isOfPool() {
+                return this == ROLL || this == CANCEL_ROLL;
+            }
+        }
+    }
+
+    /**
      * A process offers to read a deployment's backlog; repeated every few seconds. Answered with a {@link BacklogCommand}. The waiting
      * jobs are in its load report.
      *

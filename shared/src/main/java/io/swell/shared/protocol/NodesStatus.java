@@ -1,7 +1,13 @@
 package io.swell.shared.protocol;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The node pools: their nodes, why each stays, and what they have cost.
@@ -25,6 +31,8 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param managedBy another autoscaler that sizes the pool, which Swell then only advises; empty for none
      * @param troubles why it does not get the nodes that it needs, or cannot remove one
      * @param nodes in order of id; of very large pools only the first
+     * @param settings empty from a controller of version 0.3
+     * @param roll empty unless its nodes are being replaced, or that has stopped
      */
     public record PoolStatus(
             String name,
@@ -39,7 +47,42 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
             List<String> troubles,
             List<NodeStatus> nodes,
             Usage usage,
-            Timeline timeline) {
+            Timeline timeline,
+            @JsonInclude(Include.NON_ABSENT) Optional<PoolSettings> settings,
+            @JsonInclude(Include.NON_ABSENT) Optional<RollStatus> roll) {
+
+        /** Without settings and roll. */
+        public PoolStatus(
+                String name,
+                String provider,
+                int minNodes,
+                int maxNodes,
+                int count,
+                int wanted,
+                double spare,
+                long startMillis,
+                String managedBy,
+                List<String> troubles,
+                List<NodeStatus> nodes,
+                Usage usage,
+                Timeline timeline) {
+            this(
+                    name,
+                    provider,
+                    minNodes,
+                    maxNodes,
+                    count,
+                    wanted,
+                    spare,
+                    startMillis,
+                    managedBy,
+                    troubles,
+                    nodes,
+                    usage,
+                    timeline,
+                    Optional.empty(),
+                    Optional.empty());
+        }
 
         /** Without a timeline. */
         public PoolStatus(
@@ -70,7 +113,45 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
                     usage,
                     Timeline.EMPTY);
         }
+
+        /** The same with what operators have applied and ordered. */
+        public PoolStatus with(List<NodeStatus> newNodes, PoolSettings newSettings, Optional<RollStatus> newRoll) {
+            return new PoolStatus(
+                    name,
+                    provider,
+                    minNodes,
+                    maxNodes,
+                    count,
+                    wanted,
+                    spare,
+                    startMillis,
+                    managedBy,
+                    troubles,
+                    newNodes,
+                    usage,
+                    timeline,
+                    Optional.of(newSettings),
+                    newRoll);
+        }
     }
+
+    /**
+     * Which settings a pool has.
+     *
+     * @param version its key {@code version}; empty for none
+     * @param revision how often settings were applied; 0 if they come from the controller's file
+     */
+    public record PoolSettings(String version, long revision) {}
+
+    /**
+     * The replacement of a pool's nodes.
+     *
+     * @param nodes that it began with
+     * @param left those of them that still exist
+     * @param stopped whether it has given up, because new nodes or their replicas did not come up
+     * @param why it has stopped, or what it waits for; may be empty
+     */
+    public record RollStatus(int nodes, int left, boolean stopped, String why) {}
 
     /**
      * The size of a pool since this controller began, for 36 hours at most. Each value is the mean of a step, oldest first.
@@ -91,8 +172,31 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param state {@code starting}, {@code open}, {@code closed}, {@code sealed}, {@code unreachable} or {@code ending}
      * @param used the largest share of a resource that its replicas take, from 0 to 1
      * @param why it stays, or what it waits for
+     * @param retiring why it goes: {@code sick}, {@code outdated}, {@code dearer}, {@code above-max-nodes} or {@code drained}; empty if it
+     *     stays or is merely not needed
      */
-    public record NodeStatus(String id, String address, String state, int replicas, double used, String why) {}
+    public record NodeStatus(
+            String id,
+            String address,
+            String state,
+            int replicas,
+            double used,
+            String why,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String retiring) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public NodeStatus {}
+
+        /** Of a node that is not being retired. */
+        public NodeStatus(String id, String address, String state, int replicas, double used, String why) {
+            this(id, address, state, replicas, used, why, "");
+        }
+
+        /** The same with a reason to go. */
+        public NodeStatus retiringFor(String reason) {
+            return new NodeStatus(id, address, state, replicas, used, why, reason);
+        }
+    }
 
     /**
      * Node-seconds of a pool, by what they were paid for.

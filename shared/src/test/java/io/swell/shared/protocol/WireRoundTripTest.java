@@ -111,6 +111,7 @@ class WireRoundTripTest {
         messages.add(OrderAnswer.class);
         messages.add(ChangeAnswer.class);
         messages.add(IntervalAnswer.class);
+        messages.add(PoolAnswer.class);
         messages.add(DeploymentAnswer.class);
         messages.add(HostsAnswer.class);
         messages.add(RemovedAnswer.class);
@@ -174,6 +175,9 @@ class WireRoundTripTest {
                                 + "ControllerCommand$ChangeDeployment[deployment, configuration, version, dryRun,"
                                 + " canaryShare, canaryMillis, replyTo]",
                         prefix + "ControllerCommand$SetReportInterval[interval, dryRun, replyTo]",
+                        prefix + "ControllerCommand$ChangePool[pool, settings, revision, dryRun, replyTo]",
+                        prefix + "ControllerCommand$OrderNodes[action, name, replyTo]",
+                        prefix + "PoolAnswer[result, objection, revision, differences, present, providerHash]",
                         prefix + "IntervalAnswer[before, objection]",
                         prefix + "OrderAnswer[deployment, outcome, target, objection]",
                         prefix

@@ -135,6 +135,16 @@ final class WireSamples {
                 new ControllerCommand.ChangeDeployment(
                         ECHO, "{\"handler\":\"com.acme.Echo\"}", 3, true, 0.05, 300_000, applier),
                 new ControllerCommand.SetReportInterval(Duration.ofMillis(500), true, timer),
+                new ControllerCommand.ChangePool("general", "{\"max-nodes\":0}", 2, true, applier.unsafeUpcast()),
+                new ControllerCommand.OrderNodes(
+                        ControllerCommand.OrderNodes.Action.CANCEL_DRAIN, "i-1", applier.unsafeUpcast()),
+                new PoolAnswer(
+                        PoolAnswer.Result.OUTDATED,
+                        "changed",
+                        3,
+                        List.of(new Difference("spare", "auto", "1")),
+                        "{}",
+                        -7),
                 new IntervalAnswer(Duration.ofSeconds(1), "it is too long"),
                 OrderAnswer.notDeployed(ECHO),
                 new ChangeAnswer(
@@ -354,8 +364,15 @@ final class WireSamples {
     private static NodesStatus nodes() {
         List<NodeStatus> nodes = List.of(new NodeStatus("pod-1", "10.0.0.2:25520", "open", 2, 0.5, "min-nodes is 1"));
         Usage usage = Usage.of(60, 2, 0.17, Map.of("echo", 30.0), 1, 2, 3, 4);
-        PoolStatus pool =
-                new PoolStatus("general", "kubernetes", 1, 10, 1, 2, 0.5, 60_000, "", List.of("quota"), nodes, usage);
-        return new NodesStatus(List.of(pool), nodes, List.of("no pool has nodes with gpu 1"));
+        PoolStatus pool = new PoolStatus(
+                        "general", "kubernetes", 1, 10, 1, 2, 0.5, 60_000, "", List.of("quota"), nodes, usage)
+                .with(
+                        List.of(nodes.get(0).retiringFor("outdated")),
+                        new NodesStatus.PoolSettings("1.4", 2),
+                        Optional.of(new NodesStatus.RollStatus(3, 2, true, "no node joined")));
+        return new NodesStatus(
+                List.of(pool, new PoolStatus("empty", "external", 0, 0, 0, 0, 0, 0, "", List.of(), List.of(), usage)),
+                nodes,
+                List.of("no pool has nodes with gpu 1"));
     }
 }
