@@ -60,6 +60,8 @@
     <!-- swell-http also runs with 4.2, as Spring Boot 4 has it. -->
     <netty.version>4.1.138.Final</netty.version>
     <reactor.version>3.7.19</reactor.version>
+    <guava.version>33.7.2-jre</guava.version>
+    <protobuf.version>4.32.1</protobuf.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

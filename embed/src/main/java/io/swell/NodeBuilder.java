@@ -20,7 +20,9 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.trace.Interceptors;
+import io.swell.value.ValueModule;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +64,7 @@ public final class NodeBuilder {
     private final List<MeterRegistry> registries = new ArrayList<>();
     private final List<CallInterceptor> callInterceptors = new ArrayList<>();
     private final List<RequestInterceptor> requestInterceptors = new ArrayList<>();
+    private final List<ValueModule> modules = new ArrayList<>();
     private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
@@ -157,6 +160,12 @@ public final class NodeBuilder {
         return this;
     }
 
+    /** Says how types are sent that Swell cannot send by their fields. Callers and replicas need the same modules. */
+    public NodeBuilder values(ValueModule module) {
+        modules.add(module);
+        return this;
+    }
+
     /** Lets the program's actor system end as one that Swell has made: with {@link Swell#close}, or if {@link #start} fails. */
     public NodeBuilder endSystemWithNode() {
         endsGivenSystem = true;
@@ -215,6 +224,7 @@ public final class NodeBuilder {
             Joining.requireSeedsNamed(system.name(), config);
             requireDeployments();
         }
+        modules.forEach(PayloadFormat.get(system)::register);
         Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
         handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
         for (RequestHandlerFactory factory : factories.values()) {

@@ -259,7 +259,7 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public void accept(Class<?>... messageClasses) {
         for (Class<?> type : messageClasses) {
-            PayloadFormat.get(system).declare(type);
+            PayloadFormat.get(system).codecs().accept(type);
         }
     }
 

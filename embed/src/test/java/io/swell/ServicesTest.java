@@ -456,8 +456,7 @@ class ServicesTest {
                         "Unsendable.open: result is a " + Open.class.getName(),
                         "make it sealed",
                         "is a java.lang.Class",
-                        "is a java.util.function.Function",
-                        "Unsendable.map: result is a java.util.Map");
+                        "is a java.util.function.Function");
     }
 
     interface Overloaded {

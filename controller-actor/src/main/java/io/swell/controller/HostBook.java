@@ -103,6 +103,7 @@ public final class HostBook {
                 replica.requestsAtRisk(),
                 replica.blockedMillis(),
                 replica.cycle(),
-                replica.reconfigurable());
+                replica.reconfigurable(),
+                replica.onlyLocal());
     }
 }

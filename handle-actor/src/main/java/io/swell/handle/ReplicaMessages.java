@@ -18,6 +18,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.trace.Baggage;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Unsent;
@@ -64,7 +65,7 @@ final class ReplicaMessages implements ReplicaSender {
             if (replica.path().address().hasLocalScope()) {
                 payload = format.local(call.content());
             } else {
-                payload = payload.encode(serialization);
+                payload = payload.encode(serialization, WireFormat.of(replica));
                 bytes = payload.encodedSize() + Baggage.bytesOf(call.context().baggage());
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {

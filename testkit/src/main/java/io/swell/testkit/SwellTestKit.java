@@ -87,7 +87,7 @@ public final class SwellTestKit implements AutoCloseable {
     private NodeBuilder newNode(Config config) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "swell-test", config);
         systems.add(system);
-        PayloadFormat.get(system).copyLocalValues();
+        PayloadFormat.get(systems.get(0)).modules().forEach(PayloadFormat.get(system)::register);
         return Swell.node(system);
     }
 
@@ -126,10 +126,18 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     private static Config forTest(Config config) {
-        return withPlenty(TEST.withFallback(config.withoutPath("akka.actor.provider"))
+        return withPlenty(TEST.withFallback(withCopies(config).withoutPath("akka.actor.provider"))
                 .withFallback(ConfigFactory.parseResources("swell-node.conf"))
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve());
+    }
+
+    /** A loaded configuration has the default of {@code reference.conf}, which is no choice of the test. */
+    private static Config withCopies(Config config) {
+        String key = "swell.values.copy-local";
+        boolean isChosen = config.hasPath(key)
+                && !"reference.conf".equals(config.getValue(key).origin().resource());
+        return isChosen ? config : config.withValue(key, ConfigValueFactory.fromAnyRef(true));
     }
 
     private static Config withPlenty(Config config) {

@@ -18,6 +18,9 @@ public final class RunningCluster {
     /** The controller reports a handler that blocks only in the reason of its decision. */
     private static final Pattern BLOCKING = Pattern.compile("blocks its replica for \\d+ ms per request");
 
+    /** The same; it ends the reason. */
+    private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*");
+
     private RunningCluster() {}
 
     /** The findings, which include declared deployments that the cluster lacks. */
@@ -26,6 +29,10 @@ public final class RunningCluster {
         for (DeploymentView deployment : status.deployments()) {
             health(deployment).ifPresent(findings::add);
             bottleneck(deployment).forEach(findings::add);
+            Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());
+            if (onlyLocal.find()) {
+                findings.add("in " + deployment.name() + ", " + onlyLocal.group());
+            }
             Matcher blocking = BLOCKING.matcher(deployment.reason());
             if (blocking.find()) {
                 findings.add("the handler of " + deployment.name() + " " + blocking.group()

@@ -160,7 +160,14 @@ public record FleetView(
     }
 
     private static String limit(DeploymentState deployment) {
-        return joined(blocking(deployment), cycle(deployment));
+        return joined(joined(blocking(deployment), cycle(deployment)), onlyLocal(deployment));
+    }
+
+    private static String onlyLocal(DeploymentState deployment) {
+        return deployment.replicas(replica -> !replica.onlyLocal().isEmpty()).stream()
+                .map(replica -> "a call works only within one process: " + replica.onlyLocal())
+                .min(Comparator.naturalOrder())
+                .orElse("");
     }
 
     private static String cycle(DeploymentState deployment) {

@@ -77,6 +77,7 @@ public record HostChanges(
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
      * @param isReconfigurable whether it can take another {@code handler-config}
+     * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      */
     public record ObservedReplica(
             ReplicaId replica,
@@ -87,7 +88,22 @@ public record HostChanges(
             OptionalInt requestsAtRisk,
             long blockedMillis,
             String cycle,
-            boolean isReconfigurable) {
+            boolean isReconfigurable,
+            String onlyLocal) {
+
+        /** Without a finding about local calls. */
+        public ObservedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                @Nullable ReplicaPlace place,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle,
+                boolean isReconfigurable) {
+            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, isReconfigurable, "");
+        }
 
         /** A replica that cannot be reconfigured. */
         public ObservedReplica(
@@ -99,7 +115,7 @@ public record HostChanges(
                 OptionalInt requestsAtRisk,
                 long blockedMillis,
                 String cycle) {
-            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false);
+            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false, "");
         }
     }
 }

@@ -52,6 +52,7 @@ final class Observations {
             }
         }
         replica.setBlockedMillis(observed.blockedMillis());
+        replica.setOnlyLocal(observed.onlyLocal());
         replica.setCycle(observed.cycle());
         if (replica.setConfiguration(observed.version(), observed.isReconfigurable())) {
             attention.touch(deployment.id());

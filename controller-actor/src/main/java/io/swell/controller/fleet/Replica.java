@@ -26,6 +26,7 @@ final class Replica {
 
     private long blockedMillis;
     private String cycle = "";
+    private String onlyLocal = "";
     private String flaw = "";
     private boolean isReconfigurable;
     private boolean hasGrown;
@@ -185,6 +186,15 @@ final class Replica {
     /** How long each request blocks its thread while others wait; 0 if it is not limited by that. */
     long blockedMillis() {
         return blockedMillis;
+    }
+
+    void setOnlyLocal(String finding) {
+        onlyLocal = finding;
+    }
+
+    /** Why a call from its own process would fail or differ from another one; empty if none is known. */
+    String onlyLocal() {
+        return onlyLocal;
     }
 
     void setCycle(String deployments) {

@@ -17,6 +17,8 @@ public final class HostedEntry {
     /** In characters, so that reports stay small. */
     private static final int LONGEST_CYCLE = 200;
 
+    private static final int LONGEST_FINDING = 400;
+
     /** Longest cause: one report contains the causes of all failed replicas. */
     public static final int LONGEST_DETAIL = 500;
 
@@ -28,6 +30,7 @@ public final class HostedEntry {
     private String detail = "";
     private long blockedMillis;
     private String cycle = "";
+    private String onlyLocal = "";
     private String version;
     private boolean isReconfigurable;
     private boolean stopping;
@@ -150,6 +153,13 @@ public final class HostedEntry {
         blockedMillis = perCall.toMillis();
     }
 
+    /** A call would fail or differ from another process. The first finding stays; the log has all. */
+    void onlyLocal(String finding) {
+        if (onlyLocal.isEmpty()) {
+            onlyLocal = ShortText.of(finding, LONGEST_FINDING);
+        }
+    }
+
     /** Calls of this cycle have needed its spare slots. */
     void inCycle(String deployments) {
         cycle = ShortText.of(deployments, LONGEST_CYCLE);
@@ -185,6 +195,7 @@ public final class HostedEntry {
                 OptionalInt.of(gauge.atRisk()),
                 blockedMillis,
                 cycle,
-                isReconfigurable);
+                isReconfigurable,
+                onlyLocal);
     }
 }

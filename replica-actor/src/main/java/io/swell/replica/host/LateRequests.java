@@ -9,6 +9,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.payload.WireFormat;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,8 @@ public final class LateRequests {
                 + SEPARATOR
                 + URLEncoder.encode(replica.suffix(), StandardCharsets.UTF_8)
                 + SEPARATOR
-                + number;
+                + number
+                + WireFormat.MARK;
     }
 
     private static ReplicaId replicaNamed(String name) {

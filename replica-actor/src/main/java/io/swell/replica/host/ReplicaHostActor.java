@@ -106,6 +106,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final UserDispatchers dispatchers;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
+    private final Set<String> warnedOfValues = new HashSet<>();
     private long spawned;
     private CompletableFuture<Done> checks = CompletableFuture.completedFuture(Done.getInstance());
 
@@ -163,6 +164,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.NeedsReplacing.class, this::onNeedsReplacing)
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
+                .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
                 .onMessage(CheckProcessors.class, this::onCheckProcessors)
@@ -390,6 +392,15 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onInCycle(ReplicaNews.InCycle news) {
         inventory.find(news.replica()).ifPresent(entry -> entry.inCycle(news.cycle()));
+        return reportChange(news.replica());
+    }
+
+    private Behavior<HostCommand> onOnlyLocal(ReplicaNews.OnlyLocal news) {
+        DeploymentId deployment = news.replica().deployment();
+        if (warnedOfValues.add(deployment + "." + news.method())) {
+            log.worksOnlyLocally(deployment, news.finding());
+        }
+        inventory.find(news.replica()).ifPresent(entry -> entry.onlyLocal(news.finding()));
         return reportChange(news.replica());
     }
 

@@ -95,7 +95,7 @@ public final class Answers {
         if (execute.replyTo().path().address().hasLocalScope()) {
             payload = format.local(response);
         } else {
-            payload = payload.encode(serialization);
+            payload = payload.encode(serialization, execute.request().senderFormat());
             Optional<String> tooLarge = channel.whyTooLarge("response", payload);
             if (tooLarge.isPresent()) {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), inLine);

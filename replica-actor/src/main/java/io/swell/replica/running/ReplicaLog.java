@@ -137,6 +137,10 @@ public final class ReplicaLog {
                 refusedSoFar);
     }
 
+    public void worksOnlyLocally(DeploymentId deployment, String finding) {
+        LOGGER.warn("A call works only within one process: {}. deployment={}", finding, deployment);
+    }
+
     public void handlerBlocks(DeploymentId deployment, String handler, Duration perCall) {
         LOGGER.warn(
                 "Handler {} blocks its replica's thread for {} ms per request while other requests wait. Let it do the"

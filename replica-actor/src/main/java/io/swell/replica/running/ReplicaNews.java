@@ -47,6 +47,9 @@ public sealed interface ReplicaNews extends HostCommand.Local {
      */
     record InCycle(ReplicaId replica, String cycle) implements ReplicaNews {}
 
+    /** A call from its own process would fail or differ from another one. Sent once for each method. */
+    record OnlyLocal(ReplicaId replica, String method, String finding) implements ReplicaNews {}
+
     /**
      * Has recorded its first metric. Sent from the recording thread, so perhaps after the replica has ended.
      *

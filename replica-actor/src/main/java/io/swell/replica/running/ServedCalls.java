@@ -12,11 +12,13 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Interceptors;
 import io.swell.shared.transport.OutgoingStream;
+import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.StreamReader;
 import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
@@ -89,6 +91,7 @@ final class ServedCalls implements Work {
     private final ReplicaLog log;
     private final RunningRequests requests;
     private final BlockingCalls blockingCalls;
+    private final LocalChecks localChecks;
     private final CallGraph graph;
     private final List<RequestInterceptor> interceptors;
     private final Executor streamThreads;
@@ -120,6 +123,10 @@ final class ServedCalls implements Work {
                 site.slots(),
                 () -> context.getSelf().tell(Signal.AFTER_LONG_CALL),
                 perCall -> host.accept(new ReplicaNews.Blocked(replica, handler.className(), perCall)));
+        this.localChecks = new LocalChecks(
+                PayloadFormat.get(site.system()),
+                PayloadChannel.get(site.system()),
+                (method, finding) -> host.accept(new ReplicaNews.OnlyLocal(replica, method, finding)));
         this.graph = CallGraph.of(site.system());
         this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);
         this.streamThreads = handler.streamThreads();
@@ -209,7 +216,8 @@ final class ServedCalls implements Work {
             request.interceptWith(interceptors);
         }
         requests.begin(request);
-        blockingCalls.begins(request.begunNanos());
+        boolean isChecked = localChecks.begins(execute, nowNanos);
+        blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
         long returnedNanos = System.nanoTime();
         blockingCalls.returned(returnedNanos);
@@ -231,6 +239,7 @@ final class ServedCalls implements Work {
 
     private void end(ActiveRequest request, Outcome ended) {
         Outcome outcome = ended.value() instanceof OutgoingStream stream ? open(stream, request) : ended;
+        localChecks.ends(request.execute(), outcome.value());
         boolean streaming = keepsSlotForStreams(request, outcome);
         if (!streaming && !requests.end(request)) {
             return;

@@ -1,12 +1,18 @@
 package io.swell.service.running;
 
+import io.swell.shared.codec.Conversion;
+import io.swell.shared.codec.Creators;
+import io.swell.shared.codec.Cures;
+import io.swell.shared.input.Failures;
+import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
-import io.swell.shared.protocol.payload.PayloadInstantiators;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall.Threw;
 import io.swell.shared.protocol.service.Thrown;
+import java.io.IOException;
 import java.io.NotSerializableException;
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -16,6 +22,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -27,25 +34,41 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeclaredExceptions {
 
+    /** In place of the name of a field, for the form of an exception that has a conversion. */
+    private static final String FORM = "";
+
     private final PayloadFormat format;
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
+    private final Map<Class<?>, DeclaredType> forms = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
     private final Map<Class<?>, Constructor<?>> constructors = new ConcurrentHashMap<>();
 
     DeclaredExceptions(List<Class<?>> declared, PayloadFormat format) {
         this.format = format;
         declared.stream().flatMap(DeclaredExceptions::withPermitted).forEach(type -> known.put(type.getName(), type));
-        known.values().forEach(this::typedFields);
+        declared.stream()
+                .flatMap(type -> format.codecs().classes().subclassesOf(type).stream())
+                .forEach(type -> known.put(type.getName(), type));
+        known.values().stream().filter(type -> !format.codecs().converts(type)).forEach(this::typedFields);
     }
 
     static List<String> problemsOf(Class<?> declared, PayloadFormat format) {
         return withPermitted(declared)
-                .flatMap(type -> Modifier.isAbstract(type.getModifiers()) && !type.isSealed()
-                        ? Stream.of(type.getName() + " is abstract, so a caller cannot create it; make it sealed")
-                        : fieldsOf(type)
-                                .flatMap(field -> format.problemsOf(field.getGenericType(), nameOf(field)).stream()))
+                .flatMap(type -> problemsOfClass(type, format))
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<String> problemsOfClass(Class<?> type, PayloadFormat format) {
+        if (format.codecs().converts(type)) {
+            return format.problemsOf(type, type.getSimpleName()).stream();
+        } else if (Modifier.isAbstract(type.getModifiers())
+                && format.codecs().classes().subclassesOf(type).isEmpty()) {
+            return Stream.of(
+                    type.getName() + " is abstract, so a caller cannot create it, and its classes are not known; "
+                            + Cures.nameSubclasses(type));
+        }
+        return fieldsOf(type).flatMap(field -> format.problemsOf(field.getGenericType(), nameOf(field)).stream());
     }
 
     static Stream<Class<?>> withPermitted(Class<?> type) {
@@ -56,13 +79,46 @@ public final class DeclaredExceptions {
                 : Stream.of(type);
     }
 
-    /** @param type its nearest class that the method declares; the fields of further subclasses are left out */
-    Threw takeApart(Throwable failure, Class<?> type) {
+    /** For an exception of a class that the method declares. The fields of unknown subclasses are left out. */
+    Threw takeApart(Throwable failure, Class<?> declared) {
+        Thrown thrown = Thrown.of(failure);
+        Class<?> type = nearestKnown(thrown).orElse(declared);
         Map<String, TypedValue> values = new LinkedHashMap<>();
-        typedFields(type)
-                .forEach((field, itsType) -> values.putIfAbsent(field.getName(), itsType.of(read(field, failure))));
-        return new Threw(
-                Thrown.of(failure), failure.getClass() == type ? givenMessage(failure) : failure.getMessage(), values);
+        Optional<Conversion> conversion = conversionOf(type);
+        if (conversion.isPresent()) {
+            values.put(
+                    FORM, formOf(conversion.get()).of(conversion.get().toForm().apply(failure)));
+        } else {
+            typedFields(type)
+                    .forEach((field, itsType) -> values.putIfAbsent(field.getName(), itsType.of(read(field, failure))));
+        }
+        return new Threw(thrown, writesOwnMessage(type) ? givenMessage(failure) : failure.getMessage(), values);
+    }
+
+    private Optional<Class<?>> nearestKnown(Thrown thrown) {
+        return thrown.classes().stream()
+                .filter(known::containsKey)
+                .<Class<?>>map(known::get)
+                .filter(type -> !Modifier.isAbstract(type.getModifiers())
+                        || format.codecs().converts(type))
+                .findFirst();
+    }
+
+    private Optional<Conversion> conversionOf(Class<?> type) {
+        return format.codecs().converts(type) ? format.codecs().conversionOf(type) : Optional.empty();
+    }
+
+    private DeclaredType formOf(Conversion conversion) {
+        return forms.computeIfAbsent(
+                conversion.type(), type -> format.declared(conversion.form(), type.getSimpleName()));
+    }
+
+    private static boolean writesOwnMessage(Class<?> type) {
+        try {
+            return !isOfJava(type.getMethod("getMessage").getDeclaringClass());
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("each exception has it", e);
+        }
     }
 
     static Stream<Field> fieldsOf(Class<?> type) {
@@ -97,32 +153,86 @@ public final class DeclaredExceptions {
     /**
      * The exception as the nearest of its classes that the interface names. A name in the message only chooses among these.
      *
-     * @return empty if the method declares none of its classes
+     * @return empty if the method declares none of its classes, or if the exception could not be printed without what was left out
      */
     public Optional<Throwable> putTogether(Threw threw) throws NotSerializableException {
-        Class<?> type = threw.thrown().classes().stream()
-                .filter(known::containsKey)
-                .<Class<?>>map(known::get)
-                .findFirst()
-                .orElse(null);
+        Class<?> type = nearestKnown(threw.thrown()).orElse(null);
         if (type == null) {
             return Optional.empty();
         }
         try {
-            Throwable failure = (Throwable) constructors
-                    .computeIfAbsent(type, DeclaredExceptions::constructorOf)
-                    .newInstance(threw.message());
-            for (Map.Entry<Field, DeclaredType> field : typedFields(type).entrySet()) {
-                TypedValue value = threw.fields().get(field.getKey().getName());
-                if (value != null) {
-                    field.getKey().set(failure, value.as(field.getValue()));
-                }
-            }
-            Throwable original = threw.thrown().standIn();
-            failure.setStackTrace(original.getStackTrace());
-            return Optional.of(original.getCause() == null ? failure : failure.initCause(original.getCause()));
+            Optional<Throwable> failure = create(type, threw);
+            failure.ifPresent(it -> addTrace(it, threw.thrown().standIn()));
+            return failure.filter(DeclaredExceptions::canBePrinted);
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new NotSerializableException("cannot create " + type.getName() + ": " + e);
+        }
+    }
+
+    /** A class may add to the message that it was given, or ignore it. The copy that has the original's message is the best. */
+    private Optional<Throwable> create(Class<?> type, Threw threw)
+            throws ReflectiveOperationException, NotSerializableException {
+        Optional<Conversion> conversion = conversionOf(type);
+        TypedValue form = threw.fields().get(FORM);
+        if (conversion.isPresent() && form != null) {
+            return Optional.of((Throwable)
+                    conversion.get().fromForm().apply(Objects.requireNonNull(form.as(formOf(conversion.get())))));
+        } else if (Modifier.isAbstract(type.getModifiers())) {
+            return Optional.empty();
+        }
+        Optional<String> original = threw.thrown().message();
+        Throwable first = withFields(type, threw.message(), threw);
+        if (hasMessage(first, original)) {
+            return Optional.of(first);
+        }
+        Throwable second = withFields(type, original.orElse(null), threw);
+        return Optional.of(hasMessage(second, original) ? second : first);
+    }
+
+    private Throwable withFields(Class<?> type, @Nullable String message, Threw threw)
+            throws ReflectiveOperationException, NotSerializableException {
+        Throwable failure = (Throwable) constructors
+                .computeIfAbsent(type, DeclaredExceptions::constructorOf)
+                .newInstance(message);
+        for (Map.Entry<Field, DeclaredType> field : typedFields(type).entrySet()) {
+            TypedValue value = threw.fields().get(field.getKey().getName());
+            if (value != null) {
+                field.getKey().set(failure, value.as(field.getValue()));
+            }
+        }
+        return failure;
+    }
+
+    private static boolean hasMessage(Throwable failure, Optional<String> original) {
+        return canBePrinted(failure)
+                && original.equals(Optional.ofNullable(failure.getMessage())
+                        .map(it -> ShortText.of(it, Failures.LONGEST_MESSAGE)));
+    }
+
+    private static boolean canBePrinted(Throwable failure) {
+        try {
+            var unused = failure.getCause();
+            return failure.toString() != null;
+        } catch (RuntimeException needsWhatWasLeftOut) {
+            return false;
+        }
+    }
+
+    /** Some classes take no cause after their constructor, or only one of a certain class; theirs is shown as suppressed. */
+    private static void addTrace(Throwable failure, Throwable original) {
+        failure.setStackTrace(original.getStackTrace());
+        Throwable cause = original.getCause();
+        if (cause == null) {
+            return;
+        }
+        try {
+            if (failure instanceof UncheckedIOException) {
+                failure.initCause(new IOException(cause.getMessage(), cause));
+            } else if (failure.getCause() == null) {
+                failure.initCause(cause);
+            }
+        } catch (RuntimeException refused) {
+            failure.addSuppressed(cause);
         }
     }
 
@@ -130,7 +240,7 @@ public final class DeclaredExceptions {
         for (Class<?> parent = type; ; parent = parent.getSuperclass()) {
             for (Constructor<?> constructor : parent.getConstructors()) {
                 if (isOfJava(parent) && Arrays.equals(constructor.getParameterTypes(), new Class<?>[] {String.class})) {
-                    return parent == type ? constructor : PayloadInstantiators.constructorOf(type, constructor);
+                    return parent == type ? constructor : Creators.runningOnly(constructor, type);
                 }
             }
         }

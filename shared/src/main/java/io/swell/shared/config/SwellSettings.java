@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValue;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,9 @@ public record SwellSettings(
             // Only for their problems; nodes read these again when they start.
             ClusterSettings.read(swell.section("cluster"));
             HttpSettings.read(swell.section("http"));
+            ConfigSection values = swell.section("values");
+            boolean copiesLocal = values.read("copy-local", ValueType.TRUTH);
+            values.build(() -> copiesLocal);
             List<DeploymentConfig> deployments = readDeployments();
             List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
             List<NodePoolConfig> pools = NodePoolConfig.readAll(swell, problems);

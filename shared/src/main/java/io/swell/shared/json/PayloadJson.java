@@ -23,10 +23,10 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import io.swell.shared.codec.JacksonForms;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
-import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.io.IOException;
 import java.io.NotSerializableException;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests and responses as JSON that people write and read. It has the same fields as {@link PayloadFormat}, but no full names of
+ * Requests and responses as JSON that people write and read. It has a mapper of its own, which hides what annotations hide, and no full names of
  * classes: a value of a sealed type has its simple name in {@code "@type"}.
  */
 public final class PayloadJson implements Extension {
@@ -208,9 +208,10 @@ public final class PayloadJson implements Extension {
         Optional<ObjectWriter> generic = writers.computeIfAbsent(type, it -> Optional.of(mapper.constructType(it))
                 .filter(declared ->
                         declared.hasGenericTypes() || declared.getRawClass().isSealed())
-                .map(declared -> DeclaredType.writerOfReference(mapper, declared)));
+                .map(declared -> JacksonForms.writerOfReference(mapper, declared)));
         return format.attempt(
-                "write " + response.getClass().getName() + " as JSON",
+                "write",
+                response.getClass().getName() + " as JSON",
                 () -> generic.isPresent()
                         ? generic.get().writeValueAsString(new AtomicReference<>(response))
                         : mapper.writeValueAsString(response));

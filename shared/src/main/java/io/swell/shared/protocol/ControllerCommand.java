@@ -124,6 +124,7 @@ public sealed interface ControllerCommand {
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
      * @param reconfigurable whether it can take another {@code handler-config}; false after it has failed to
+     * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      */
     record HostedReplica(
             ReplicaId replica,
@@ -134,10 +135,25 @@ public sealed interface ControllerCommand {
             OptionalInt requestsAtRisk,
             @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
-            @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable) {
+            @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
+
+        /** Without a finding about local calls. */
+        public HostedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                ActorRef<ReplicaCommand> ref,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle,
+                boolean reconfigurable) {
+            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, reconfigurable, "");
+        }
 
         /** A replica that cannot be reconfigured. */
         public HostedReplica(
@@ -149,7 +165,7 @@ public sealed interface ControllerCommand {
                 OptionalInt requestsAtRisk,
                 long blockedMillis,
                 String cycle) {
-            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false);
+            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false, "");
         }
     }
 

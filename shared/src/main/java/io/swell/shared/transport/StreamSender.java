@@ -18,6 +18,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.protocol.service.Thrown;
 import java.io.NotSerializableException;
@@ -91,6 +92,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private CompletableFuture<Flow.Subscription> requesting = subscription;
 
     private @Nullable ActorRef<HandleCommand> reader;
+    private WireFormat readerFormat = WireFormat.FIELDS;
     private @Nullable HandleCommand lastAnswer;
     private @Nullable LongFunction<HandleCommand> failure;
     private boolean isCompleted;
@@ -161,6 +163,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private void onRequest(Execute request) {
         if (reader == null) {
             reader = request.replyTo();
+            readerFormat = request.request().senderFormat();
             getContext().cancelReceiveTimeout();
             getContext().watchWith(reader, Signal.READER_ENDED);
         }
@@ -180,10 +183,9 @@ public final class StreamSender extends AbstractBehavior<Object> {
         try {
             TypedValue element = stream.elements().of(value);
             if (isReaderLocal()) {
-                PayloadFormat.get(getContext().getSystem()).prove(new StreamCall.Part(List.of(element), false));
                 mostAhead = MOST_AHEAD_LOCALLY;
             } else {
-                element = element.encoded();
+                element = element.encoded(readerFormat);
                 int fitting = Math.max(1, PART_BYTES / sizeOf(element));
                 mostAhead = Math.min(fitting, Math.min(MOST_AHEAD, mostAhead + 1));
             }
@@ -235,7 +237,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
             Payload payload = isReaderLocal()
                     ? PayloadFormat.get(getContext().getSystem()).local(value)
                     : Payload.of(value)
-                            .encode(SerializationExtension.get(getContext().getSystem()));
+                            .encode(SerializationExtension.get(getContext().getSystem()), readerFormat);
             Optional<String> tooLarge = channel.whyTooLarge("element", payload);
             return tooLarge.isPresent()
                     ? new RequestFailed(id, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), false)

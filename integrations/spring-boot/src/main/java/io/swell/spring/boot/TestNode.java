@@ -38,6 +38,7 @@ record TestNode() implements ContextCustomizer {
             Map.entry("akka.cluster.periodic-tasks-initial-delay", "10ms"),
             Map.entry("akka.coordinated-shutdown.exit-jvm", "off"),
             Map.entry("swell.cluster.join-itself", true),
+            Map.entry("swell.values.copy-local", true),
             Map.entry("swell.http.port", 0),
             Map.entry("swell.management.port", 0),
             // With `auto`, the machine would decide how many replicas run.

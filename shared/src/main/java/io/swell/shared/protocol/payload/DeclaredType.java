@@ -4,17 +4,19 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import io.swell.shared.codec.JacksonForms;
+import io.swell.shared.codec.KnownClasses;
+import io.swell.shared.codec.TypeCodec;
 import io.swell.shared.protocol.payload.Payload.Encoded;
+import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
 import java.lang.invoke.MethodType;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes values by a type that both sides declare, with its type arguments. So a {@code Map<Long, Item>} keeps the class of its
- * keys, and the bytes name a class only where the type leaves a choice. Thread-safe.
+ * Encodes values by a type that both sides declare, with its type arguments, so that the bytes name a class only where the type
+ * leaves a choice. Thread-safe.
  */
 public final class DeclaredType {
 
@@ -22,35 +24,23 @@ public final class DeclaredType {
     private static final String AS_DECLARED = "";
 
     private final PayloadFormat format;
+    private final ObjectMapper mapper;
     private final JavaType type;
     private final Class<?> boxed;
-    private final String writing;
-    private final String reading;
-    private final ObjectWriter writer;
-    private final ObjectReader reader;
-    private final Set<PayloadFormat.Kind> proven = ConcurrentHashMap.newKeySet();
+    private final String name;
+    private final TypeCodec codec;
+
+    // For WireFormat.JACKSON.
+    private volatile @Nullable ObjectWriter writer;
+    private volatile @Nullable ObjectReader reader;
 
     DeclaredType(PayloadFormat format, ObjectMapper mapper, JavaType type, String name) {
         this.format = format;
+        this.mapper = mapper;
         this.type = type;
         this.boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
-        this.writing = "write " + name;
-        this.reading = "read " + name;
-        this.writer = writerOfReference(mapper, type);
-        this.reader = mapper.readerFor(type);
-    }
-
-    /**
-     * Writes an {@link AtomicReference} to a value of this type, which adds nothing to the output. For a value at the root, Jackson
-     * would forget the type arguments of a sealed type.
-     */
-    public static ObjectWriter writerOfReference(ObjectMapper mapper, JavaType type) {
-        JavaType content = type.isPrimitive()
-                ? mapper.constructType(
-                        MethodType.methodType(type.getRawClass()).wrap().returnType())
-                : type;
-        // With writerFor, Jackson 2.13 would write only the fields of the declared type, and none of a subtype.
-        return mapper.writer().forType(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, content));
+        this.name = name;
+        this.codec = format.codecs().of(type);
     }
 
     static Encoded asDeclared(byte[] bytes) {
@@ -66,51 +56,69 @@ public final class DeclaredType {
         return new TypedValue(value, this);
     }
 
+    String name() {
+        return name;
+    }
+
     boolean isSameAs(DeclaredType other) {
         return type.equals(other.type);
     }
 
-    /** As {@link PayloadFormat#prove}. */
-    void prove(@Nullable Object value) throws NotSerializableException {
-        if (value != null && !proven.contains(PayloadFormat.kindOf(value))) {
-            encode(value);
+    Encoded encode(@Nullable Object value, Receiver receiver) throws NotSerializableException {
+        if (value != null && (isBound(value, receiver) || (receiver == Receiver.OLD && isSubclass(value)))) {
+            return format.encode(value, receiver);
         }
+        return asDeclared(format.attempt("write", name, () -> {
+            // The codecs also decide what is refused for an older process.
+            byte[] bytes = codec.toBytes(value, receiver == Receiver.SAME_CODE);
+            return receiver == Receiver.OLD ? writer().writeValueAsBytes(new AtomicReference<>(value)) : bytes;
+        }));
     }
 
-    Encoded encode(@Nullable Object value) throws NotSerializableException {
-        Encoded encoded = value != null && needsItsClass(value)
-                ? format.encode(value)
-                : format.attempt(writing, () -> asDeclared(writer.writeValueAsBytes(new AtomicReference<>(value))));
-        if (value != null && !proven.contains(PayloadFormat.kindOf(value))) {
-            if (encoded.manifest().equals(AS_DECLARED)) {
-                PayloadFormat.requireUnchanged(value, encoded, this::decode);
-            }
-            proven.add(PayloadFormat.kindOf(value));
-        }
-        return encoded;
-    }
-
-    /** Whether the application has bound it to a serializer, or it is a subclass whose own fields would be lost. */
-    private boolean needsItsClass(Object value) {
+    private boolean isBound(Object value, Receiver receiver) {
         Class<?> actual = value.getClass();
-        boolean isSubclass = actual != boxed
+        return !actual.getName().startsWith("java.") && !actual.isArray() && format.isBound(actual, receiver);
+    }
+
+    /** Jackson would write only the fields of the declared class. */
+    private boolean isSubclass(Object value) {
+        return value.getClass() != boxed
                 && type.isConcrete()
                 && !type.isEnumType()
                 && !type.isContainerType()
-                && PayloadClasses.isOfApplication(boxed);
-        return isSubclass || (!actual.getName().startsWith("java.") && !actual.isArray() && format.isBound(actual));
+                && KnownClasses.isOfApplication(boxed);
     }
 
     @Nullable
     Object decode(Encoded encoded) throws NotSerializableException {
         if (isAsDeclared(encoded)) {
-            return format.<@Nullable Object>attempt(reading, () -> reader.readValue(encoded.bytes()));
+            byte[] bytes = encoded.bytes();
+            return format.<@Nullable Object>attempt(
+                    "read", name, () -> TypeCodec.wrote(bytes) ? codec.fromBytes(bytes) : reader().readValue(bytes));
         }
         Object value = format.decode(encoded);
         if (!boxed.isInstance(value)) {
             throw new NotSerializableException(
-                    "cannot " + reading + ": it is a " + value.getClass().getName() + ", not a " + boxed.getName());
+                    "cannot read " + name + ": it is a " + value.getClass().getName() + ", not a " + boxed.getName());
         }
         return value;
+    }
+
+    private ObjectWriter writer() {
+        ObjectWriter known = writer;
+        if (known == null) {
+            known = JacksonForms.writerOfReference(mapper, type);
+            writer = known;
+        }
+        return known;
+    }
+
+    private ObjectReader reader() {
+        ObjectReader known = reader;
+        if (known == null) {
+            known = mapper.readerFor(type);
+            reader = known;
+        }
+        return known;
     }
 }

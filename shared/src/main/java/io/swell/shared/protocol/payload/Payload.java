@@ -2,7 +2,9 @@ package io.swell.shared.protocol.payload;
 
 import akka.serialization.Serialization;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Payload {
 
-    /** The bytes of a value, and their serializer. */
-    public record Encoded(int serializerId, String manifest, byte[] bytes) {}
+    /**
+     * The bytes of a value, and their serializer.
+     *
+     * @param reads 1 if the sender reads {@link WireFormat#FIELDS}; processes up to version 0.3 do not send it
+     */
+    public record Encoded(
+            int serializerId, String manifest, byte[] bytes, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reads) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Encoded {}
+
+        public Encoded(int serializerId, String manifest, byte[] bytes) {
+            this(serializerId, manifest, bytes, 1);
+        }
+    }
 
     private final @Nullable Object value;
     private final @Nullable Encoded encoded;
@@ -42,15 +57,30 @@ public final class Payload {
     }
 
     /**
-     * The payload encoded for another JVM.
+     * The payload encoded for another JVM of this version.
      *
      * @throws NotSerializableException if the value cannot be written
      */
     public Payload encode(Serialization serialization) throws NotSerializableException {
+        return encode(serialization, WireFormat.FIELDS);
+    }
+
+    /** The format in which the sender of this request reads the response. */
+    public WireFormat senderFormat() {
+        return encoded == null || encoded.reads() > 0 ? WireFormat.FIELDS : WireFormat.JACKSON;
+    }
+
+    /** The object, if it was passed within this process; null if it is encoded. */
+    public @Nullable Object local() {
+        return value;
+    }
+
+    /** The payload encoded for a JVM that reads this format. */
+    public Payload encode(Serialization serialization, WireFormat format) throws NotSerializableException {
         if (value == null) {
             return this;
         }
-        return new Payload(null, PayloadFormat.get(serialization.system()).encode(value));
+        return new Payload(null, PayloadFormat.get(serialization.system()).encode(value, Receiver.reading(format)));
     }
 
     /** Size in a message, in bytes; 0 if it is not encoded. */

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper.DefaultTyping;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
+import io.swell.shared.codec.KnownClasses;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -25,6 +26,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,8 +41,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes whose names may be in requests and responses, where a field does not determine the class of its value.
- * Only the application adds classes; a name in a message never loads one.
+ * The names of classes in what Jackson writes: Swell's own messages, and values for processes of version 0.3. A name in a message
+ * never loads a class.
  */
 final class PayloadClasses extends TypeIdResolverBase {
 
@@ -92,25 +94,32 @@ final class PayloadClasses extends TypeIdResolverBase {
         KINDS.put(SinkRef.class, SinkRef.class);
     }
 
-    private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> platform = new HashMap<>();
+    private final Map<String, Class<?>> messages = new ConcurrentHashMap<>();
+    private final KnownClasses ofApplication;
 
-    PayloadClasses() {
-        PLATFORM.forEach(this::add);
-        KINDS.values().forEach(this::add);
+    PayloadClasses(KnownClasses ofApplication) {
+        this.ofApplication = ofApplication;
+        PLATFORM.forEach(type -> platform.put(type.getName(), type));
+        KINDS.values().forEach(type -> platform.put(type.getName(), type));
     }
 
-    /** Adds a class, and returns whether it is new. */
-    boolean add(Class<?> type) {
-        return known.putIfAbsent(type.getName(), type) == null;
+    /** Adds a message of Swell. */
+    void add(Class<?> type) {
+        messages.put(type.getName(), type);
+    }
+
+    boolean isMessage(Class<?> type) {
+        return messages.containsKey(type.getName());
+    }
+
+    private @Nullable Class<?> find(String name) {
+        Class<?> type = messages.getOrDefault(name, platform.get(name));
+        return type == null ? ofApplication.find(name) : type;
     }
 
     static boolean isOfApplication(Class<?> type) {
-        String name = type.getName();
-        return !type.isPrimitive()
-                && !name.startsWith("java.")
-                && !name.startsWith("javax.")
-                && !name.startsWith("akka.")
-                && !name.startsWith("scala.");
+        return KnownClasses.isOfApplication(type);
     }
 
     /** Writes names for fields of type {@link Object} and of abstract types of the application. */
@@ -135,7 +144,7 @@ final class PayloadClasses extends TypeIdResolverBase {
 
             @Override
             public Validity validateSubClassName(MapperConfig<?> config, JavaType baseType, String name) {
-                return known.containsKey(name) ? Validity.ALLOWED : Validity.DENIED;
+                return find(name) != null ? Validity.ALLOWED : Validity.DENIED;
             }
         };
     }
@@ -147,7 +156,7 @@ final class PayloadClasses extends TypeIdResolverBase {
             throw new IllegalArgumentException("a lambda has no name by which another process could find it");
         }
         if (isOfApplication(type) && !isCollectionOnlyToRead(value)) {
-            add(type);
+            ofApplication.sending(type, false);
             return type.getName();
         }
         for (Map.Entry<Class<?>, Class<?>> kind : KINDS.entrySet()) {
@@ -155,7 +164,7 @@ final class PayloadClasses extends TypeIdResolverBase {
                 return kind.getValue().getName();
             }
         }
-        if (!known.containsKey(type.getName())) {
+        if (!platform.containsKey(type.getName())) {
             throw new IllegalArgumentException("a " + type.getName() + " has no meaning in another process");
         }
         return type.getName();
@@ -174,7 +183,7 @@ final class PayloadClasses extends TypeIdResolverBase {
 
     @Override
     public JavaType typeFromId(DatabindContext context, String name) throws IOException {
-        Class<?> type = known.get(name);
+        Class<?> type = find(name);
         if (type == null) {
             throw new IOException(
                     "class " + name + " is not known to this process; it is once a handle or a handler names it,"

@@ -25,10 +25,14 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.typesafe.config.Config;
+import io.swell.shared.codec.KnownClasses;
+import io.swell.shared.codec.TypeCodec;
+import io.swell.shared.codec.ValueCodecs;
+import io.swell.shared.codec.ValueRefusal;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
@@ -38,18 +42,18 @@ import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.ServiceCall.Threw;
 import io.swell.shared.protocol.service.StreamCall;
+import io.swell.value.ValueModule;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +61,10 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Encodes requests and responses of one actor system. Types that the application has bound to a serializer of Akka use
- * that; all others, such as records and lists of them, are written as CBOR with the names of their classes.
+ * that; all others, such as records and lists of them, are written by {@link ValueCodecs}. Swell's own messages around
+ * them, and values for processes of version 0.3, are written by Jackson.
  *
- * <p>A name in a message never loads a class: it is looked up in the {@link PayloadClasses} that handles and handlers
+ * <p>A name in a message never loads a class: it is looked up in the {@link KnownClasses} that handles and handlers
  * declare, or that this process sends itself. Only if the application binds an interface or a class that others extend,
  * Akka loads the named class, without running it, to check its type.
  */
@@ -68,15 +73,14 @@ public final class PayloadFormat implements Extension {
     /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
     public static final int IDENTIFIER = 7302;
 
-    /** Largest value, in bytes, that is checked: larger ones take too long. */
-    private static final int LARGEST_READ_AGAIN = 1 << 20;
-
     /** Jackson writes only its content. */
     private static final String OPTIONAL = Optional.class.getName();
 
     /** What Jackson says of a class that it cannot create. */
     private static final Pattern NO_CONSTRUCTOR = Pattern.compile(
             "no Creators, like default constructor, exist\\): cannot|no delegate- or property-based Creator");
+
+    private static final String COPY_LOCAL = "swell.values.copy-local";
 
     private static final String JACKSON = "akka.serialization.jackson.";
 
@@ -87,22 +91,28 @@ public final class PayloadFormat implements Extension {
         }
     };
 
-    /** Classes whose values were checked successfully, including elements of collections. */
-    record Kind(Class<?> type, Class<?> element) {}
+    /** For whom a value is written. */
+    enum Receiver {
+        CURRENT,
+        OLD,
+        /** This process, in place of another with the same code, which knows only the classes that the code declares. */
+        SAME_CODE;
 
-    interface Decoder {
-        @Nullable
-        Object decode(Encoded encoded) throws NotSerializableException;
+        static Receiver reading(WireFormat format) {
+            return format == WireFormat.FIELDS ? CURRENT : OLD;
+        }
     }
 
     private final ExtendedActorSystem system;
     private final Serialization serialization;
-    private final PayloadClasses classes = new PayloadClasses();
+    private final KnownClasses known = new KnownClasses(TypeFactory.defaultInstance());
+    private final PayloadClasses classes = new PayloadClasses(known);
+    private final ValueCodecs codecs;
+    private final TypeCodec ofObject;
+    private final List<ValueModule> modules = new CopyOnWriteArrayList<>();
     private final ObjectMapper mapper;
     private final Map<Class<?>, Optional<Serializer>> bound = new ConcurrentHashMap<>();
-    private final Set<Kind> proven = ConcurrentHashMap.newKeySet();
-
-    private volatile boolean copiesLocalValues;
+    private final boolean copiesLocalValues;
     private final DeclaredType any;
     private final DeclaredType text;
     private volatile UnaryOperator<SourceRef<?>> arrivingRefs = UnaryOperator.identity();
@@ -124,8 +134,28 @@ public final class PayloadFormat implements Extension {
                         StreamCall.Part.class)
                 .forEach(classes::add);
         mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
+        this.codecs = new ValueCodecs(mapper, known);
+        codecs.registerModulesOf(system.dynamicAccess().classLoader());
+        this.ofObject = codecs.of(Object.class);
+        Config config = system.settings().config();
+        this.copiesLocalValues = config.hasPath(COPY_LOCAL) && config.getBoolean(COPY_LOCAL);
         this.any = declared(Object.class, "a value of a stream");
         this.text = declared(String.class, "an element in JSON");
+    }
+
+    public ValueCodecs codecs() {
+        return codecs;
+    }
+
+    /** Call it before the first value of the module's types is sent. */
+    public void register(ValueModule module) {
+        module.register(codecs);
+        modules.add(module);
+    }
+
+    /** Those that were registered in code. */
+    public List<ValueModule> modules() {
+        return List.copyOf(modules);
     }
 
     /** For the elements of a stream in JSON. */
@@ -147,16 +177,15 @@ public final class PayloadFormat implements Extension {
     public ObjectMapper mapperOfFields(JsonFactory format) {
         return JacksonObjectMapperProvider.get(system)
                 .create("swell-payload", Optional.of(format))
-                .registerModule(
-                        new SimpleModule("swell-payload") {
-                            private static final long serialVersionUID = 1L;
+                .registerModule(new SimpleModule("swell-payload") {
+                    private static final long serialVersionUID = 1L;
 
-                            @Override
-                            public void setupModule(SetupContext context) {
-                                super.setupModule(context);
-                                context.addValueInstantiators(new PayloadInstantiators());
-                            }
-                        }.addDeserializer(byte[].class, new Bytes()))
+                    @Override
+                    public void setupModule(SetupContext context) {
+                        super.setupModule(context);
+                        context.addValueInstantiators(new PayloadInstantiators());
+                    }
+                })
                 .setVisibility(PropertyAccessor.GETTER, Visibility.NONE) // may do anything
                 .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
                 .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
@@ -171,7 +200,7 @@ public final class PayloadFormat implements Extension {
 
     /** Accepts messages with objects of this type, and of the types of its fields. */
     public void declare(Type type) {
-        declare(mapper.constructType(type));
+        codecs.declare(type);
     }
 
     /**
@@ -187,9 +216,10 @@ public final class PayloadFormat implements Extension {
     /** The parts of a type that no other process could read, each as a sentence that begins with the name. */
     public List<String> problemsOf(Type type, String name) {
         JavaType resolved = mapper.constructType(type);
-        return !resolved.getRawClass().getName().startsWith("java.") && isBound(resolved.getRawClass())
+        return !resolved.getRawClass().getName().startsWith("java.")
+                        && isBound(resolved.getRawClass(), Receiver.CURRENT)
                 ? List.of()
-                : new SendableTypes(mapper).problemsOf(resolved, name);
+                : codecs.of(resolved).problems(name);
     }
 
     /** Accepts messages with the types that this class has as parameters of the {@code generic} one. */
@@ -200,105 +230,47 @@ public final class PayloadFormat implements Extension {
         }
     }
 
-    private void declare(JavaType type) {
-        type.getBindings().getTypeParameters().forEach(this::declare);
-        Class<?> raw = type.getRawClass();
-        if (type.isArrayType()) {
-            classes.add(raw);
-            declare(type.getContentType());
-        } else if (PayloadClasses.isOfApplication(raw) && classes.add(raw)) {
-            if (raw.isSealed()) {
-                for (Class<?> permitted : raw.getPermittedSubclasses()) {
-                    declare(mapper.constructType(permitted));
-                }
-            }
-            for (BeanPropertyDefinition property :
-                    mapper.getSerializationConfig().introspect(type).findProperties()) {
-                declare(property.getPrimaryType());
-            }
-        }
-    }
-
-    /**
-     * Checks once for each class whether its values can be sent, so that one that cannot fails at the first call, even
-     * within the JVM.
-     *
-     * @throws NotSerializableException if they cannot, or would be changed
-     */
-    public void prove(Object value) throws NotSerializableException {
-        if (value instanceof TypedValue.Holder holder) {
-            for (TypedValue typed : holder.typedValues()) {
-                typed.prove();
-            }
-        } else if (!proven.contains(kindOf(value))) {
-            encode(value);
-        }
-    }
-
-    /** From now on receivers in this process get copies, as they do in other processes. For tests. */
-    public void copyLocalValues() {
-        copiesLocalValues = true;
-    }
-
-    /** The payload for a receiver in this process. */
+    /** The payload for a receiver in this process: the object itself, or in tests a copy. */
     public Payload local(Object value) throws NotSerializableException {
-        if (copiesLocalValues) {
-            return Payload.fromWire(encode(value));
-        }
-        prove(value);
-        return Payload.of(value);
+        return copiesLocalValues ? Payload.fromWire(encode(value, Receiver.SAME_CODE)) : Payload.of(value);
     }
 
+    /** For a process of this version. */
     public Encoded encode(Object value) throws NotSerializableException {
+        return encode(value, Receiver.CURRENT);
+    }
+
+    Encoded encode(Object value, Receiver receiver) throws NotSerializableException {
         if (value instanceof TypedValue.Holder holder) {
             for (TypedValue typed : holder.typedValues()) {
-                typed.encode();
+                typed.encode(receiver);
             }
-            return write(value);
         }
-        Encoded encoded = write(value);
-        Kind kind = kindOf(value);
-        if (!proven.contains(kind)) {
-            requireUnchanged(value, encoded, this::decode);
-            proven.add(kind);
-        }
-        return encoded;
-    }
-
-    static Kind kindOf(Object value) {
-        Object element = value instanceof Collection<?> some && !some.isEmpty()
-                ? some.iterator().next()
-                : null;
-        return new Kind(value.getClass(), element == null ? Void.class : element.getClass());
-    }
-
-    /** Compares a value with its copy, if its class compares by value. */
-    static void requireUnchanged(Object value, Encoded encoded, Decoder decoder) throws NotSerializableException {
-        if (encoded.serializerId() != IDENTIFIER || encoded.bytes().length > LARGEST_READ_AGAIN) {
-            return;
-        }
-        Object arrived = decoder.decode(encoded);
-        if (arrived != null && arrived.equals(decoder.decode(encoded)) && !arrived.equals(value)) {
-            throw new NotSerializableException("cannot write " + name(value)
-                    + ": it would arrive changed; bind it to a serializer of Akka that writes all of it");
-        }
-    }
-
-    private Encoded write(Object value) throws NotSerializableException {
-        Optional<Serializer> serializer = serializerOf(value);
-        return attempt("write " + name(value), () -> {
-            if (serializer.isEmpty()) {
-                byte[] bytes = mapper.writerFor(Object.class).writeValueAsBytes(value);
-                return new Encoded(IDENTIFIER, name(value), bytes);
+        Optional<Serializer> serializer = serializerOf(value, receiver);
+        return attempt("write", name(value), () -> {
+            if (serializer.isPresent()) {
+                Serializer its = serializer.get();
+                return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
             }
-            Serializer its = serializer.get();
-            return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
+            // The codecs also decide what is refused for an older process.
+            byte[] bytes = isOwn(value) ? null : ofObject.toBytes(value, receiver == Receiver.SAME_CODE);
+            if (bytes == null || receiver == Receiver.OLD) {
+                bytes = mapper.writerFor(Object.class).writeValueAsBytes(value);
+            }
+            return new Encoded(IDENTIFIER, name(value), bytes);
         });
     }
 
+    /** Whether it is a message of Swell, and no value of a user. */
+    boolean isOwn(Object value) {
+        return value instanceof TypedValue.Holder || classes.isMessage(value.getClass());
+    }
+
     public Object decode(Encoded encoded) throws NotSerializableException {
-        return attempt("read " + encoded.manifest(), () -> {
-            if (encoded.serializerId() == IDENTIFIER) {
+        return attempt("read", encoded.manifest(), () -> {
+            if (encoded.serializerId() == IDENTIFIER && TypeCodec.wrote(encoded.bytes())) {
+                return Objects.requireNonNull(ofObject.fromBytes(encoded.bytes()));
+            } else if (encoded.serializerId() == IDENTIFIER) {
                 Object value = mapper.readValue(encoded.bytes(), Object.class);
                 return encoded.manifest().equals(OPTIONAL) ? Optional.of(value) : value;
             }
@@ -312,18 +284,24 @@ public final class PayloadFormat implements Extension {
         });
     }
 
-    /** Akka's serializer for an {@code Optional} needs one for the content too. */
-    private Optional<Serializer> serializerOf(Object value) {
-        return value instanceof Optional<?> some
-                        && some.isPresent()
-                        && serializerOf(some.get()).isEmpty()
-                ? Optional.empty()
-                : bound.computeIfAbsent(value.getClass(), this::boundTo);
+    /** Akka's serializer for an {@code Optional} needs one for the content too, and that for texts changes what UTF-8 cannot hold. */
+    private Optional<Serializer> serializerOf(Object value, Receiver receiver) {
+        if (value instanceof Optional<?> some
+                && some.isPresent()
+                && serializerOf(some.get(), receiver).isEmpty()) {
+            return Optional.empty();
+        } else if (value instanceof String string && receiver != Receiver.OLD && !ValueCodecs.isUnicode(string)) {
+            return Optional.empty();
+        }
+        return isBound(value.getClass(), receiver)
+                ? bound.computeIfAbsent(value.getClass(), this::boundTo)
+                : Optional.empty();
     }
 
-    /** Whether a serializer of Akka is bound to this class. */
-    boolean isBound(Class<?> type) {
-        return bound.computeIfAbsent(type, this::boundTo).isPresent();
+    /** Whether a serializer of Akka writes this class. A conversion takes precedence over a binding. */
+    boolean isBound(Class<?> type, Receiver receiver) {
+        return bound.computeIfAbsent(type, this::boundTo).isPresent()
+                && (receiver == Receiver.OLD || !KnownClasses.isOfApplication(type) || !codecs.converts(type));
     }
 
     private Optional<Serializer> boundTo(Class<?> type) {
@@ -355,7 +333,8 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Refs to actors and streams are encoded and decoded with their actor system. */
-    public <T extends @Nullable Object> T attempt(String what, Callable<T> action) throws NotSerializableException {
+    public <T extends @Nullable Object> T attempt(String verb, String name, Callable<T> action)
+            throws NotSerializableException {
         try {
             return Serialization$.MODULE$.withTransportInformation(system, () -> {
                 try {
@@ -365,43 +344,30 @@ public final class PayloadFormat implements Extension {
                 }
             });
         } catch (Failed e) {
-            throw failure(what, Objects.requireNonNull(e.getCause()));
+            throw failure(verb, name, Objects.requireNonNull(e.getCause()));
         } catch (StackOverflowError e) { // for a value that contains itself
-            throw failure(what, e);
+            throw failure(verb, name, e);
         }
     }
 
-    private static NotSerializableException failure(String what, Throwable cause) {
+    private static NotSerializableException failure(String verb, String name, Throwable cause) {
+        if (cause instanceof ValueRefusal refusal) {
+            NotSerializableException refused = new NotSerializableException(refusal.describe(name));
+            refused.initCause(refusal.getCause());
+            return refused;
+        }
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         String why = NO_CONSTRUCTOR.matcher(message).find()
                 ? "it needs a constructor without parameters, or one whose parameters are named as its fields; for the second,"
                         + " compile it with javac -parameters"
                 : message;
-        NotSerializableException failure = new NotSerializableException("cannot " + what + ": " + why);
+        NotSerializableException failure = new NotSerializableException("cannot " + verb + " " + name + ": " + why);
         failure.initCause(cause);
         return failure;
     }
 
     private static String name(Object value) {
         return value.getClass().getName();
-    }
-
-    /**
-     * Jackson reads all empty arrays as the same object, which equals itself, so that {@link #requireUnchanged} would take a
-     * record with one for a value that compares by content.
-     */
-    private static final class Bytes extends StdScalarDeserializer<byte[]> {
-        private static final long serialVersionUID = 1L;
-
-        Bytes() {
-            super(byte[].class);
-        }
-
-        @Override
-        public byte[] deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            byte[] bytes = parser.getBinaryValue();
-            return bytes.length == 0 ? new byte[0] : bytes;
-        }
     }
 
     private final class SourceRefs extends StdScalarDeserializer<SourceRef<?>> {

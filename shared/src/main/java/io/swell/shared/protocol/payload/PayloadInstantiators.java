@@ -6,10 +6,8 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.ValueInstantiators;
 import com.fasterxml.jackson.databind.deser.std.StdValueInstantiator;
+import io.swell.shared.codec.Creators;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import java.util.stream.Stream;
  * Java classes and data classes of Kotlin. As in Java's own serialization, no constructor of the class runs; its fields
  * are set afterwards. A Kotlin {@code object} stays the only one of its class.
  */
-public final class PayloadInstantiators extends ValueInstantiators.Base {
+final class PayloadInstantiators extends ValueInstantiators.Base {
 
     PayloadInstantiators() {}
 
@@ -36,7 +34,7 @@ public final class PayloadInstantiators extends ValueInstantiators.Base {
                 || Modifier.isAbstract(type.getModifiers())) {
             return usual;
         }
-        Optional<Object> only = onlyInstance(type);
+        Optional<Object> only = Creators.onlyInstance(type);
         if (only.isPresent()) {
             return new WithoutConstructor(standard, only::get);
         }
@@ -47,27 +45,7 @@ public final class PayloadInstantiators extends ValueInstantiators.Base {
         return isCreated || !isMadeOfItsFields(type)
                 ? usual
                 : new WithoutConstructor(
-                        standard, constructorOf(type, Object.class.getConstructors()[0])::newInstance);
-    }
-
-    /** Where Kotlin keeps the instance of an {@code object}. */
-    private static Optional<Object> onlyInstance(Class<?> type) {
-        try {
-            Field field = type.getDeclaredField("INSTANCE");
-            boolean isOnly = Modifier.isStatic(field.getModifiers())
-                    && Modifier.isFinal(field.getModifiers())
-                    && field.getType().equals(type)
-                    && Arrays.stream(type.getDeclaredConstructors())
-                            .allMatch(it -> Modifier.isPrivate(it.getModifiers()))
-                    && Arrays.stream(type.getDeclaredFields()).allMatch(it -> Modifier.isStatic(it.getModifiers()));
-            if (!isOnly) {
-                return Optional.empty();
-            }
-            field.setAccessible(true);
-            return Optional.ofNullable(field.get(null));
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            return Optional.empty();
-        }
+                        standard, Creators.runningOnly(Object.class.getConstructors()[0], type)::newInstance);
     }
 
     /** Whether the fields that are sent are all of it: transient ones, and those of an enclosing object, would be missing. */
@@ -76,21 +54,6 @@ public final class PayloadInstantiators extends ValueInstantiators.Base {
                 .flatMap(it -> Arrays.stream(it.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .noneMatch(field -> field.isSynthetic() || Modifier.isTransient(field.getModifiers()));
-    }
-
-    /**
-     * Creates objects of a class by running only a constructor of a superclass, as Java's own deserialization does. Called by name,
-     * since the compiler warns of its package.
-     */
-    public static Constructor<?> constructorOf(Class<?> type, Constructor<?> ofSuperclass) {
-        try {
-            Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
-            Method create = factories.getMethod("newConstructorForSerialization", Class.class, Constructor.class);
-            return (Constructor<?>)
-                    create.invoke(factories.getMethod("getReflectionFactory").invoke(null), type, ofSuperclass);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Java cannot create objects without their constructor", e);
-        }
     }
 
     private static final class WithoutConstructor extends StdValueInstantiator {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.swell.shared.protocol.payload.Payload.Encoded;
+import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.util.Collection;
@@ -56,8 +57,8 @@ public final class TypedValue {
     }
 
     /** The value as another process receives it. */
-    public TypedValue encoded() throws NotSerializableException {
-        return type == null ? this : new TypedValue(type.encode(value));
+    public TypedValue encoded(WireFormat format) throws NotSerializableException {
+        return type == null ? this : new TypedValue(type.encode(value, Receiver.reading(format)));
     }
 
     /** In bytes; 0 if it is not encoded. */
@@ -65,16 +66,15 @@ public final class TypedValue {
         return encoded == null ? 0 : encoded.bytes().length + encoded.manifest().length();
     }
 
-    void encode() throws NotSerializableException {
+    void encode(Receiver receiver) throws NotSerializableException {
         if (type != null) {
-            encoded = type.encode(value);
+            encoded = type.encode(value, receiver);
         }
     }
 
-    void prove() throws NotSerializableException {
-        if (type != null) {
-            type.prove(value);
-        }
+    @Nullable
+    DeclaredType type() {
+        return type;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class TypedValue {
             return expected.decode(toWire());
         }
         // Two versions of an interface in one process behave as they do in two.
-        return type.isSameAs(expected) ? value : expected.decode(type.encode(value));
+        return type.isSameAs(expected) ? value : expected.decode(type.encode(value, Receiver.CURRENT));
     }
 
     /** A value of its declared type is only its bytes: the other fields of {@link Encoded} cost more than a small value. */

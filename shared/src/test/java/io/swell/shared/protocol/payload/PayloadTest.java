@@ -24,6 +24,7 @@ import java.io.NotSerializableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,9 +136,17 @@ class PayloadTest {
         }
     }
 
-    static final class Loop {
-        @SuppressWarnings("unused")
-        final Loop self = this;
+    record Loop(List<Loop> members) {
+        static Loop closed() {
+            Loop loop = new Loop(new ArrayList<>());
+            loop.members.add(loop);
+            return loop;
+        }
+
+        @Override
+        public String toString() {
+            return "loop";
+        }
     }
 
     /** Records which classes are requested. */
@@ -200,6 +209,8 @@ class PayloadTest {
                 new Box<>(new Circle(3)),
                 Colour.GREEN,
                 Set.of(Colour.RED),
+                Map.of(1, "one"),
+                "half an emoji \uD83D",
                 List.of(1, 2L, 3.5, "four", Duration.ofDays(5), true),
                 new Bound("x"),
                 "text",
@@ -216,7 +227,7 @@ class PayloadTest {
     void aProcessReadsRecordsThatItsHandlesOrHandlersDeclare(Object value) throws Exception {
         PayloadFormat.get(THERE).declare(Order.class);
         PayloadFormat.get(THERE).declare(Box.class);
-        PayloadFormat.get(HERE.system()).prove(value);
+        PayloadFormat.get(HERE.system()).encode(value);
         assertThat(travel(value)).isEqualTo(value);
     }
 
@@ -226,7 +237,7 @@ class PayloadTest {
         Offer offer =
                 new Offer(new Parcel("a", List.of(1, 2), new Circle(1)), List.of(new Price(3), TooHeavy.INSTANCE));
 
-        PayloadFormat.get(HERE.system()).prove(offer);
+        PayloadFormat.get(HERE.system()).encode(offer);
 
         assertThat(travel(offer)).isEqualTo(offer);
     }
@@ -235,7 +246,7 @@ class PayloadTest {
     void aClassThatIsMoreThanItsFieldsIsRefusedWithACure() {
         Counting counting = new Counting(1, 2);
         assertThat(counting.count.get()).isEqualTo(2);
-        assertThatThrownBy(() -> PayloadFormat.get(HERE.system()).prove(counting))
+        assertThatThrownBy(() -> PayloadFormat.get(HERE.system()).encode(counting))
                 .isInstanceOf(NotSerializableException.class)
                 .hasMessageContaining("javac -parameters");
     }
@@ -280,28 +291,21 @@ class PayloadTest {
 
     static Stream<Object> unsendable() {
         Runnable lambda = () -> {};
-        return Stream.of(
-                lambda,
-                new Anything(lambda),
-                new Loop(),
-                new Object(),
-                Thread.currentThread(),
-                // Its keys would arrive as text, since no type says that they are numbers.
-                Map.of(1, "one"));
+        return Stream.of(lambda, new Anything(lambda), Loop.closed(), new Object(), Thread.currentThread());
     }
 
     @ParameterizedTest
     @MethodSource("unsendable")
-    void aValueThatCannotBeSentIsRefusedEvenForALocalReceiver(Object value) {
-        assertThatThrownBy(() -> PayloadFormat.get(HERE.system()).prove(value))
+    void aValueThatCannotBeSentIsRefused(Object value) {
+        assertThatThrownBy(() -> PayloadFormat.get(HERE.system()).encode(value))
                 .isInstanceOf(NotSerializableException.class)
                 .hasMessageContaining(value.getClass().getName());
     }
 
     @Test
     void aRecordWithAnArrayIsNotRefusedForItsEquality() throws Exception {
-        PayloadFormat.get(HERE.system()).prove(new Bytes(new byte[0]));
-        PayloadFormat.get(HERE.system()).prove(new Bytes(new byte[] {1, 2}));
+        PayloadFormat.get(HERE.system()).encode(new Bytes(new byte[0]));
+        PayloadFormat.get(HERE.system()).encode(new Bytes(new byte[] {1, 2}));
         PayloadFormat.get(THERE).declare(Bytes.class);
         assertThat(((Bytes) travel(new Bytes(new byte[] {1, 2}))).bytes()).containsExactly(1, 2);
     }

@@ -1,0 +1,130 @@
+package io.swell.replica.running;
+
+import io.swell.shared.input.Failures;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.payload.CheckedValue;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.transport.PayloadChannel;
+import java.io.NotSerializableException;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what would go wrong if a replica's callers were in another process, while they are in its own. A few calls of each method
+ * are copied as for another process; the method and its caller still get the objects themselves. Used by the replica's thread.
+ */
+final class LocalChecks {
+
+    /** So many calls of a method are checked in a row, unless that takes longer than {@link #FIRST_NANOS}. */
+    private static final int FIRST_CALLS = 32;
+
+    private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LEAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Later checks take at most 1 % of the time. */
+    private static final int PAUSE_PER_CHECK = 100;
+
+    /** Callers choose the names. */
+    private static final int MOST_METHODS = 1_000;
+
+    private static final class Schedule {
+        private final String method;
+        private int checked;
+        private long spentNanos;
+        private long nextNanos;
+        private boolean hasFinding;
+
+        Schedule(String method) {
+            this.method = method;
+        }
+
+        boolean isDue(long nowNanos) {
+            return !hasFinding && ((checked < FIRST_CALLS && spentNanos < FIRST_NANOS) || nowNanos - nextNanos >= 0);
+        }
+
+        void spent(long sinceNanos) {
+            long nowNanos = System.nanoTime();
+            spentNanos += nowNanos - sinceNanos;
+            nextNanos = nowNanos + Math.max(LEAST_PAUSE_NANOS, PAUSE_PER_CHECK * (nowNanos - sinceNanos));
+        }
+    }
+
+    private record Check(Schedule schedule, List<CheckedValue> arguments) {}
+
+    private final PayloadFormat format;
+    private final PayloadChannel channel;
+    private final BiConsumer<String, String> found;
+    private final Map<String, Schedule> byMethod = new HashMap<>();
+    private final IdentityHashMap<Execute, Check> running = new IdentityHashMap<>();
+
+    /** Reports a method with its finding at most once. */
+    LocalChecks(PayloadFormat format, PayloadChannel channel, BiConsumer<String, String> found) {
+        this.format = format;
+        this.channel = channel;
+        this.found = found;
+    }
+
+    /** Before the handler gets the request. Returns whether it is checked. */
+    boolean begins(Execute execute, long nowNanos) {
+        Object request = execute.request().local();
+        if (request == null || byMethod.size() > MOST_METHODS) {
+            return false;
+        }
+        Schedule schedule = byMethod.computeIfAbsent(execute.method(), Schedule::new);
+        if (schedule.isDue(nowNanos)) {
+            schedule.checked++;
+            running.put(execute, new Check(schedule, copy(request, "the request", schedule)));
+            schedule.spent(nowNanos);
+            return true;
+        }
+        return false;
+    }
+
+    /** Before the caller gets the response, which is null if the call has failed. */
+    void ends(Execute execute, @Nullable Object response) {
+        Check check = running.isEmpty() ? null : running.remove(execute);
+        if (check == null) {
+            return;
+        }
+        long sinceNanos = System.nanoTime();
+        check.arguments.stream()
+                .filter(CheckedValue::hasChanged)
+                .findFirst()
+                .ifPresent(argument -> report(
+                        check.schedule,
+                        argument.name() + " changes during the call, which a caller on another node would not see;"
+                                + " return the changed value"));
+        if (response != null) {
+            copy(response, "the response", check.schedule);
+        }
+        check.schedule.spent(sinceNanos);
+    }
+
+    private List<CheckedValue> copy(Object message, String name, Schedule schedule) {
+        try {
+            List<CheckedValue> values = CheckedValue.allIn(message, name, format);
+            if (!values.isEmpty()) {
+                channel.whyTooLarge(
+                                "message with " + values.get(0).name(),
+                                values.stream().mapToInt(CheckedValue::bytes).sum())
+                        .ifPresent(why -> report(schedule, why));
+            }
+            return values;
+        } catch (NotSerializableException | RuntimeException | LinkageError e) {
+            report(schedule, Failures.message(e));
+            return List.of();
+        }
+    }
+
+    private void report(Schedule schedule, String finding) {
+        if (!schedule.hasFinding) {
+            schedule.hasFinding = true;
+            found.accept(schedule.method, finding);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** For arrays of objects. */
+record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
+
+    @Override
+    public void write(Object value, ValueWriter out) throws IOException {
+        out.enter(value, ValueWriter.Created.AS_CONTAINER);
+        out.cbor().writeStartArray();
+        writeAll(Arrays.asList((Object[]) value), elements, out);
+        out.cbor().writeEndArray();
+        out.leave();
+    }
+
+    @Override
+    public Object read(ValueReader in) throws IOException {
+        in.expect(JsonToken.START_ARRAY, type);
+        List<@Nullable Object> all = readAll(elements, in);
+        return all.toArray((Object[]) Array.newInstance(type.getComponentType(), all.size()));
+    }
+
+    @Override
+    public List<Part> parts() {
+        return List.of(new Part("[]", elements));
+    }
+
+    static void writeAll(Iterable<?> all, TypeCodec codec, ValueWriter out) {
+        int index = 0;
+        for (Object element : all) {
+            try {
+                codec.write(element, out);
+            } catch (ValueRefusal e) {
+                throw e.in("[" + index + "]");
+            }
+            index++;
+        }
+    }
+
+    /** To the end of the array. */
+    static List<@Nullable Object> readAll(TypeCodec codec, ValueReader in) throws IOException {
+        List<@Nullable Object> all = new ArrayList<>();
+        try {
+            while (in.hasElement()) {
+                all.add(codec.read(in));
+            }
+        } catch (ValueRefusal e) {
+            throw e.in("[" + all.size() + "]");
+        }
+        return all;
+    }
+}

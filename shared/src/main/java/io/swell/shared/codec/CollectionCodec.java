@@ -1,0 +1,237 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JavaType;
+import io.swell.shared.codec.CollectionKind.Setting;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/** For the JDK's collections and maps: an array of the setting, if the class has one, and the elements or each key and value. */
+final class CollectionCodec implements Codec {
+
+    /** What was read. The elements of a collection are its keys. */
+    record Entries(List<@Nullable Object> keys, List<@Nullable Object> values, boolean areIncomplete) {}
+
+    private final CollectionKind kind;
+    private final TypeCodec keys;
+    private final TypeCodec values;
+    private final TypeCodec setting;
+
+    CollectionCodec(CollectionKind kind, JavaType type, ValueCodecs codecs) {
+        Class<?> generic = kind.isMap() ? Map.class : Iterable.class;
+        JavaType parent = type.findSuperType(generic);
+        this.kind = kind;
+        this.keys = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(0));
+        this.values = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(1));
+        this.setting = switch (kind.setting()) {
+            case COMPARATOR -> codecs.of(codecs.types().constructType(Comparator.class));
+            case CAPACITY -> codecs.of(codecs.types().constructType(int.class));
+            case CONSTANT, NONE -> keys;
+        };
+    }
+
+    CollectionKind kind() {
+        return kind;
+    }
+
+    @Override
+    public List<Part> parts() {
+        return kind.isMap() ? List.of(new Part("", keys), new Part("[]", values)) : List.of(new Part("[]", keys));
+    }
+
+    @Override
+    public void write(Object value, ValueWriter out) throws IOException {
+        out.enter(value, ValueWriter.Created.AS_CONTAINER);
+        out.cbor().writeStartArray();
+        if (kind.setting() != Setting.NONE) {
+            writeSetting(value, out);
+        }
+        writeEntries(value, out);
+        out.cbor().writeEndArray();
+        out.leave();
+    }
+
+    private void writeSetting(Object collection, ValueWriter out) {
+        Object given = settingOf(collection);
+        if (given instanceof Comparator && given.getClass().isHidden()) {
+            throw new ValueRefusal(
+                    "is sorted by a lambda, which another process cannot find; use the natural order or its reverse,"
+                            + " an enum that implements Comparator, or a LinkedHashMap or a list, which keep the order");
+        }
+        try {
+            setting.write(given, out);
+        } catch (ValueRefusal e) {
+            throw e.in(kind.setting() == Setting.COMPARATOR ? ".comparator" : "");
+        }
+    }
+
+    @Nullable
+    Object settingOf(Object collection) {
+        if (kind.setting() == Setting.CONSTANT) {
+            return anyConstant(collection);
+        } else if (collection instanceof BlockingQueue<?> queue) {
+            return (int) Math.min(Integer.MAX_VALUE, (long) queue.size() + queue.remainingCapacity());
+        } else if (collection instanceof SortedMap<?, ?> map) {
+            return map.comparator();
+        } else if (collection instanceof SortedSet<?> set) {
+            return set.comparator();
+        }
+        return collection instanceof PriorityQueue<?> queue ? queue.comparator() : null;
+    }
+
+    private Object anyConstant(Object collection) {
+        Collection<?> some =
+                collection instanceof EnumSet<?> set && set.isEmpty() ? EnumSet.complementOf(set) : keysOf(collection);
+        if (!some.isEmpty()) {
+            return some.iterator().next();
+        }
+        Object[] declared = keys.boxed().getEnumConstants();
+        if (declared == null || declared.length == 0) {
+            throw ValueRefusal.of(kind.type(), "it is empty, so its enum is not known; declare the type of its keys");
+        }
+        return declared[0];
+    }
+
+    void writeEntries(Object collection, ValueWriter out) {
+        if (!(collection instanceof Map<?, ?> map)) {
+            ArrayCodec.writeAll((Iterable<?>) collection, keys, out);
+            return;
+        }
+        int index = 0;
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            String part = ".key";
+            try {
+                keys.write(entry.getKey(), out);
+                part = "";
+                values.write(entry.getValue(), out);
+            } catch (ValueRefusal e) {
+                throw e.in("[" + index + "]" + part); // the key itself may be personal data, and this is logged
+            }
+            index++;
+        }
+    }
+
+    @Override
+    public Object read(ValueReader in) throws IOException {
+        in.expect(JsonToken.START_ARRAY, kind.type());
+        Object given = kind.setting() == Setting.NONE ? null : in.next(setting);
+        Entries entries = readEntries(in);
+        CollectionKind inOrder = kind.inOrder();
+        if (entries.areIncomplete) {
+            CollectionKind later = inOrder == null ? kind : inOrder;
+            Object empty = later.empty().apply(given, List.of());
+            in.fillLater(filling(empty, entries));
+            return later.finish().apply(empty);
+        }
+        Object result = create(kind, given, entries);
+        return inOrder == null || hasOrder(result, entries) ? result : create(inOrder, given, entries);
+    }
+
+    /** To the end of the array. */
+    Entries readEntries(ValueReader in) throws IOException {
+        int references = in.referencesInCycles();
+        if (!kind.isMap()) {
+            List<@Nullable Object> elements = ArrayCodec.readAll(keys, in);
+            return new Entries(
+                    elements,
+                    List.of(),
+                    kind.looksIntoKeys() && in.isInCycle() && in.referencesInCycles() > references);
+        }
+        List<@Nullable Object> allKeys = new ArrayList<>();
+        List<@Nullable Object> allValues = new ArrayList<>();
+        boolean areIncomplete = false;
+        try {
+            while (in.hasElement()) {
+                references = in.referencesInCycles();
+                allKeys.add(keys.read(in));
+                areIncomplete |= in.isInCycle() && in.referencesInCycles() > references;
+                allValues.add(in.next(values));
+            }
+        } catch (ValueRefusal e) {
+            throw e.in("[" + allValues.size() + "]");
+        }
+        return new Entries(allKeys, allValues, areIncomplete);
+    }
+
+    private static Object create(CollectionKind kind, @Nullable Object setting, Entries entries) {
+        if (kind.type() == ArrayList.class) {
+            return entries.keys;
+        }
+        Object filled = kind.empty().apply(setting, entries.keys);
+        fill(filled, entries.keys, entries.values);
+        if (keysOf(filled).size() != entries.keys.size()) {
+            throw new ValueRefusal("would lose elements, since some of them are equal in this process; send a list");
+        }
+        return kind.finish().apply(filled);
+    }
+
+    static ValueReader.Filling filling(Object collection, Entries entries) {
+        return new ValueReader.Filling() {
+            @Override
+            public void fill() {
+                keysOf(collection).clear();
+                CollectionCodec.fill(collection, entries.keys, entries.values);
+            }
+
+            @Override
+            public void verify() {
+                Collection<?> present = keysOf(collection);
+                if (present.size() != entries.keys.size()
+                        || (present instanceof Set && !present.containsAll(entries.keys))) {
+                    throw new ValueRefusal(
+                            "has a cycle through a " + collection.getClass().getName()
+                                    + " whose keys depend on that cycle; send a list, or an id in place of the reference back");
+                }
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked") // the codecs have checked the classes
+    static void fill(Object empty, List<@Nullable Object> keys, List<@Nullable Object> values) {
+        if (empty instanceof Map) {
+            for (int i = 0; i < keys.size(); i++) {
+                ((Map<@Nullable Object, @Nullable Object>) empty).put(keys.get(i), values.get(i));
+            }
+        } else {
+            ((Collection<@Nullable Object>) empty).addAll(keys);
+        }
+    }
+
+    static Collection<?> keysOf(Object collection) {
+        return collection instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) collection;
+    }
+
+    /** Whether it has exactly these entries. A hash table of a subclass may have them in another order. */
+    static boolean holds(Object collection, Entries entries) {
+        if (keysOf(collection).size() != entries.keys.size()) {
+            return false;
+        } else if (collection instanceof Map<?, ?> map) {
+            Map<@Nullable Object, @Nullable Object> given = new HashMap<>();
+            fill(given, entries.keys, entries.values);
+            return given.equals(new HashMap<>(map));
+        }
+        return collection instanceof Set<?> set
+                ? new HashSet<>(set).containsAll(entries.keys)
+                : entries.keys.equals(new ArrayList<>(keysOf(collection)));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // they are the objects that were added
+    private static boolean hasOrder(Object collection, Entries entries) {
+        Iterator<?> present = keysOf(collection).iterator();
+        return entries.keys.stream().allMatch(key -> present.next() == key);
+    }
+}

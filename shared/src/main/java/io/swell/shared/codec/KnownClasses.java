@@ -1,0 +1,172 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.swell.shared.input.LogText;
+import io.swell.shared.input.ShortText;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The classes that a message to this process may name. Only the application's code adds classes; a name in a message never loads
+ * one. Thread-safe.
+ */
+public final class KnownClasses {
+
+    private static final Set<String> SHORT_NAMES =
+            Set.of("java.lang", "java.util", "java.time", "java.math", "com.fasterxml.jackson.databind.node");
+
+    private static final int LONGEST_NAME = 200;
+
+    private final TypeFactory types;
+    private final Map<String, Class<?>> byName = new ConcurrentHashMap<>();
+
+    /** The others are known only because this process has sent them, so they may come back in an answer. */
+    private final Set<Class<?>> declared = ConcurrentHashMap.newKeySet();
+
+    private final Set<Class<?>> accepted = ConcurrentHashMap.newKeySet();
+
+    public KnownClasses(TypeFactory types) {
+        this.types = types;
+        Stream.of(boolean.class, byte.class, short.class, char.class, int.class, long.class, float.class, double.class)
+                .forEach(this::add);
+        add(Object.class);
+    }
+
+    /** Whether it is neither Java's, Akka's nor Scala's. It may be a library's. */
+    public static boolean isOfApplication(Class<?> type) {
+        String name = type.getName();
+        return !isOfJava(type) && !name.startsWith("akka.") && !name.startsWith("scala.");
+    }
+
+    static boolean isOfJava(Class<?> type) {
+        String name = type.getName();
+        ClassLoader loader = type.getClassLoader();
+        return !type.isArray()
+                && (name.startsWith("java.") || loader == null || loader == ClassLoader.getPlatformClassLoader());
+    }
+
+    static String nameOf(Class<?> type) {
+        if (type.isArray()) {
+            return "[" + nameOf(type.getComponentType());
+        }
+        CollectionKind kind = CollectionKind.of(type);
+        if (kind != null) {
+            return "." + kind.name();
+        }
+        return !type.isPrimitive() && SHORT_NAMES.contains(type.getPackageName())
+                ? type.getName().substring(type.getPackageName().length())
+                : type.getName();
+    }
+
+    /** Makes a class known without its parts. Returns whether it is new. */
+    boolean add(Class<?> type) {
+        byName.putIfAbsent(nameOf(type), type);
+        return declared.add(type);
+    }
+
+    /** Makes the classes known that a type names: in its arguments, its fields, and as its listed subclasses. */
+    void declare(JavaType type) {
+        type.getBindings().getTypeParameters().forEach(this::declare);
+        Class<?> raw = type.getRawClass();
+        if (type.isArrayType()) {
+            byName.putIfAbsent(raw.getName(), raw); // as version 0.3 names it
+            declare(type.getContentType());
+        } else if (add(raw) && !isOfJava(raw)) {
+            listedIn(raw).forEach(subclass -> declare(types.constructType(subclass)));
+            Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream())
+                    .forEach(parent -> parent.getBindings().getTypeParameters().forEach(this::declare));
+            if (isOfApplication(raw)) {
+                for (Field field : SentField.fieldsOf(raw)) {
+                    declare(SentField.typeOf(field, type, types));
+                    listedIn(field).forEach(subclass -> declare(types.constructType(subclass)));
+                }
+            }
+        }
+    }
+
+    /** Also makes it one of the {@link #subtypesOf} its supertypes. */
+    void accept(Class<?> type) {
+        accepted.add(type);
+        declare(types.constructType(type));
+    }
+
+    /** The subtypes that every process with the same modules knows, whichever handles it has. */
+    List<JavaType> subtypesOf(JavaType type) {
+        return subclassesOf(type.getRawClass()).stream()
+                .flatMap(subclass -> specialized(type, subclass).stream())
+                .toList();
+    }
+
+    /** The same for a class. */
+    public List<Class<?>> subclassesOf(Class<?> type) {
+        return Stream.concat(listedIn(type), accepted.stream().sorted(Comparator.comparing(Class::getName)))
+                .filter(it -> it != type && type.isAssignableFrom(it))
+                .distinct()
+                .toList();
+    }
+
+    /** Empty for a subclass that other type arguments exclude, as {@code Text implements Value<String>} for {@code Value<Long>}. */
+    Optional<JavaType> specialized(JavaType type, Class<?> subclass) {
+        try {
+            return Optional.of(types.constructSpecializedType(type, subclass));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The subclasses that a class permits, or that the annotations of a class or field name. */
+    static Stream<Class<?>> listedIn(AnnotatedElement element) {
+        Stream<Class<?>> permitted = element instanceof Class<?> type && type.isSealed() && !isOfJava(type)
+                ? Stream.of(type.getPermittedSubclasses())
+                : Stream.empty();
+        Stream<Class<?>> listed = Stream.ofNullable(element.getAnnotation(JsonSubTypes.class))
+                .flatMap(it -> Arrays.stream(it.value()))
+                .map(JsonSubTypes.Type::value);
+        Stream<Class<?>> chosen = Stream.ofNullable(element.getAnnotation(JsonDeserialize.class))
+                .<Class<?>>flatMap(it -> Stream.of(it.as(), it.contentAs(), it.keyAs()))
+                .filter(it -> it != Void.class);
+        return Stream.of(permitted, listed, chosen).flatMap(it -> it);
+    }
+
+    /** Notes that a message of this process names the class. */
+    public void sending(Class<?> type, boolean onlyDeclared) {
+        if (declared.contains(type)) {
+            return;
+        } else if (type.isArray()) {
+            byName.putIfAbsent(type.getName(), type);
+            sending(type.getComponentType(), onlyDeclared);
+        } else if (onlyDeclared) {
+            throw ValueRefusal.of(type, "another process would not know that class; " + Cures.accept(type));
+        } else {
+            byName.putIfAbsent(nameOf(type), type);
+        }
+    }
+
+    /** Null if it is not known. */
+    public @Nullable Class<?> find(String name) {
+        return byName.get(name);
+    }
+
+    Class<?> named(String name) {
+        Class<?> type = byName.get(name);
+        if (type != null) {
+            return type;
+        } else if (name.startsWith("[") && name.length() < LONGEST_NAME) {
+            return named(name.substring(1)).arrayType();
+        }
+        throw new ValueRefusal("cannot be read: class " + LogText.oneLine(ShortText.of(name, LONGEST_NAME))
+                + " is not known to this process; name it in Swell.accept or in a ValueModule");
+    }
+}

@@ -1,0 +1,230 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JavaType;
+import io.swell.shared.codec.Creators.Creator;
+import io.swell.shared.codec.ValueWriter.Created;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * For classes that are sent as their fields. Getters and setters are not called. Whichever constructor runs, the fields get the
+ * sender's values afterwards.
+ */
+final class ObjectCodec implements Codec {
+
+    /** The key of the elements, if the class extends a collection of the JDK. */
+    private static final String ELEMENTS = "[]";
+
+    private final Class<?> type;
+    private final SentFields fields;
+    private final @Nullable CollectionCodec elements;
+
+    /** Creates the object before its fields are read; null if the creator must run. */
+    private final @Nullable Constructor<?> empty;
+
+    /** If it need not run, it gives the values of fields that the sender's version of the class does not have. */
+    private final @Nullable Creator creator;
+
+    private ObjectCodec(
+            Class<?> type,
+            SentFields fields,
+            @Nullable CollectionCodec elements,
+            @Nullable Constructor<?> empty,
+            @Nullable Creator creator) {
+        this.type = type;
+        this.fields = fields;
+        this.elements = elements;
+        this.empty = empty;
+        this.creator = creator;
+    }
+
+    /** The codec of a concrete class outside the JDK, which may be a refusal. */
+    static Codec of(JavaType type, ValueCodecs codecs) throws NoSuchMethodException {
+        Class<?> raw = type.getRawClass();
+        Class<?> base = SentField.ownClasses(raw)
+                .reduce((sub, parent) -> parent)
+                .orElseThrow()
+                .getSuperclass();
+        CollectionKind kind = CollectionKind.of(base);
+        boolean hasTransient = SentField.instanceFields(raw).anyMatch(it -> Modifier.isTransient(it.getModifiers()));
+        if (kind == null
+                ? hasState(base)
+                : Arrays.stream(base.getConstructors()).noneMatch(it -> it.getParameterCount() == 0)) {
+            return new Refusing(
+                    raw, "the fields of its superclass " + base.getName() + " cannot be read; " + Cures.CONVERT);
+        } else if (hasTransient && SentField.ownClasses(raw).anyMatch(ObjectCodec::writesItself)) {
+            return new Refusing(
+                    raw, "it keeps its content in transient fields, which its writeObject writes; " + Cures.CONVERT);
+        }
+        SentFields fields = new SentFields(type, codecs);
+        CollectionCodec elements = kind == null ? null : new CollectionCodec(kind, type, codecs);
+        Optional<Creator> explicit = Creators.explicit(raw, fields);
+        Optional<Constructor<?>> plain = Creators.withoutParameters(raw);
+        if (explicit.isPresent()) {
+            return new ObjectCodec(raw, fields, elements, null, explicit.get());
+        } else if (plain.isPresent()) {
+            return new ObjectCodec(raw, fields, elements, plain.get(), null);
+        }
+        Creator named = Creators.withNamedParameters(raw, fields).orElse(null);
+        if (named != null && (hasTransient || fields.all().stream().anyMatch(SentField::isIgnoredInJson))) {
+            return new ObjectCodec(raw, fields, elements, null, named);
+        } else if (hasTransient) {
+            return new Refusing(
+                    raw,
+                    "it has transient fields, and no constructor that a receiver can call to set them; "
+                            + Cures.changeOrConvert(
+                                    raw, "add one without parameters, or compile it with javac -parameters"));
+        }
+        Constructor<?> ofJava = (kind == null ? Object.class : base).getConstructor();
+        return new ObjectCodec(raw, fields, elements, Creators.runningOnly(ofJava, raw), named);
+    }
+
+    /** The transient fields of an abstract class of the JDK, such as {@code AbstractMap}, are caches. */
+    private static boolean hasState(Class<?> ofJava) {
+        return Stream.<Class<?>>iterate(ofJava, Objects::nonNull, Class::getSuperclass)
+                .flatMap(it -> Arrays.stream(it.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .anyMatch(field -> !Modifier.isTransient(field.getModifiers())
+                        || !Modifier.isAbstract(field.getDeclaringClass().getModifiers()));
+    }
+
+    private static boolean writesItself(Class<?> type) {
+        return Arrays.stream(type.getDeclaredMethods())
+                .anyMatch(it -> it.getName().equals("writeObject") && Modifier.isPrivate(it.getModifiers()));
+    }
+
+    @Override
+    public List<Part> parts() {
+        return Stream.concat(fields.parts().stream(), elements == null ? Stream.empty() : elements.parts().stream())
+                .toList();
+    }
+
+    @Override
+    public void write(Object value, ValueWriter out) throws IOException {
+        if (!out.beginObject(value, empty == null ? Created.FROM_PARTS : Created.FIRST)) {
+            return;
+        }
+        fields.write(value, out);
+        if (elements != null) {
+            requireSameSetting(value, elements);
+            out.cbor().writeFieldName(ELEMENTS);
+            out.enter(elements, Created.AS_CONTAINER);
+            out.cbor().writeStartArray();
+            elements.writeEntries(value, out);
+            out.cbor().writeEndArray();
+            out.leave();
+        }
+        out.endObject(value);
+    }
+
+    /** Only a constructor can set a comparator or a capacity. */
+    private void requireSameSetting(Object value, CollectionCodec collection) {
+        if (collection.kind().setting() != CollectionKind.Setting.NONE
+                && !Objects.equals(
+                        collection.settingOf(value), empty == null ? null : collection.settingOf(createEmpty(empty)))) {
+            throw ValueRefusal.of(
+                    type,
+                    "no constructor without parameters gives it the same comparator or capacity; "
+                            + Cures.changeOrConvert(type, "add one"));
+        }
+    }
+
+    @Override
+    public Object read(ValueReader in) throws IOException {
+        if (in.cbor().currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            int number = in.cbor().getIntValue();
+            Object known = in.known(number);
+            return known == null ? in.skipped(number, this) : known;
+        }
+        in.expect(JsonToken.START_OBJECT, type);
+        int number = in.number();
+        Object known = in.known(number);
+        if (known != null) { // within an object that was skipped at first
+            skipFields(in);
+            return known;
+        }
+        int mark = in.fillings();
+        Object object = empty == null ? null : createEmpty(empty);
+        if (object != null) {
+            in.begin(number, object);
+        }
+        @Nullable Object[] values = fields.read(in, ELEMENTS);
+        if (object == null) {
+            in.fillFrom(mark);
+            object = Objects.requireNonNull(creator).create(values);
+            in.begin(number, object);
+        } else if (creator != null && Arrays.asList(values).stream().anyMatch(it -> it == SentFields.ABSENT)) {
+            addInitialValues(values, creator);
+        }
+        setFields(object, values);
+        if (in.cbor().currentToken() == JsonToken.FIELD_NAME) {
+            readElements(object, values, in);
+        }
+        in.end(number);
+        return object;
+    }
+
+    private Object createEmpty(Constructor<?> constructor) {
+        try {
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw ValueRefusal.because(e, "created by the constructor of " + type.getSimpleName());
+        }
+    }
+
+    private void addInitialValues(@Nullable Object[] values, Creator initial) {
+        Object sample = initial.create(values);
+        for (int place = 0; place < values.length; place++) {
+            if (values[place] == SentFields.ABSENT) {
+                values[place] = fields.all().get(place).get(sample);
+            }
+        }
+    }
+
+    private void setFields(Object object, @Nullable Object[] values) {
+        // A static method may return an object that others use too.
+        boolean mayBeShared = empty == null && creator != null && creator.isStatic();
+        for (int place = 0; place < values.length; place++) {
+            SentField field = fields.all().get(place);
+            if (values[place] != SentFields.ABSENT
+                    && !(mayBeShared && Objects.deepEquals(values[place], field.get(object)))) {
+                field.set(object, values[place]);
+            }
+        }
+    }
+
+    /** The class's own {@code add} or {@code put} may need its fields, change them, or change the elements. */
+    private void readElements(Object object, @Nullable Object[] values, ValueReader in) throws IOException {
+        if (elements == null || in.cbor().nextToken() != JsonToken.START_ARRAY) {
+            throw in.mismatch(type);
+        }
+        CollectionCodec.Entries entries = elements.readEntries(in);
+        in.cbor().nextToken();
+        ValueReader.Filling filling = CollectionCodec.filling(object, entries);
+        if (entries.areIncomplete()) {
+            in.fillLater(filling);
+            return;
+        }
+        filling.fill();
+        setFields(object, values);
+        if (!CollectionCodec.holds(object, entries)) {
+            throw ValueRefusal.of(type, "its elements change when they are added again; " + Cures.CONVERT);
+        }
+    }
+
+    private static void skipFields(ValueReader in) throws IOException {
+        while (in.cbor().currentToken() == JsonToken.FIELD_NAME) {
+            in.cbor().nextToken();
+            in.cbor().skipChildren();
+            in.cbor().nextToken();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JavaType;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** For records. Only their constructor can set their fields, so the reader verifies that it has not changed a value. */
+final class RecordCodec implements Codec {
+
+    private final Class<?> type;
+    private final SentFields fields;
+    private final Constructor<?> canonical;
+    private final int[] places;
+
+    RecordCodec(JavaType type, ValueCodecs codecs) throws NoSuchMethodException {
+        RecordComponent[] components = type.getRawClass().getRecordComponents();
+        this.type = type.getRawClass();
+        this.fields = new SentFields(type, codecs);
+        this.places = Arrays.stream(components)
+                .mapToInt(it -> fields.placeOf(it.getName()))
+                .toArray();
+        this.canonical = this.type.getDeclaredConstructor(
+                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+        canonical.setAccessible(true);
+    }
+
+    @Override
+    public List<Part> parts() {
+        return fields.parts();
+    }
+
+    @Override
+    public void write(Object value, ValueWriter out) throws IOException {
+        out.enter(value, ValueWriter.Created.FROM_PARTS);
+        out.cbor().writeStartObject();
+        fields.write(value, out);
+        out.cbor().writeEndObject();
+        out.leave();
+    }
+
+    @Override
+    public Object read(ValueReader in) throws IOException {
+        in.expect(JsonToken.START_OBJECT, type);
+        in.cbor().nextToken();
+        int mark = in.fillings();
+        @Nullable Object[] values = fields.read(in, "");
+        in.fillFrom(mark);
+        @Nullable Object[] arguments = new Object[places.length];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = fields.argument(values, places[i]);
+        }
+        try {
+            Object created = canonical.newInstance(arguments);
+            for (int place = 0; place < values.length; place++) {
+                requireKept(fields.all().get(place), created, values[place]);
+            }
+            return created;
+        } catch (ReflectiveOperationException e) {
+            throw ValueRefusal.because(e, "created by the constructor of " + type.getSimpleName());
+        }
+    }
+
+    /** A defensive copy of something without {@code equals} is recognized by its bytes. */
+    private void requireKept(SentField field, Object created, @Nullable Object arrived) throws IOException {
+        Object kept = field.get(created);
+        if (arrived != SentFields.ABSENT
+                && !Objects.deepEquals(arrived, kept)
+                && !Arrays.equals(
+                        field.codec().toBytes(arrived, false), field.codec().toBytes(kept, false))) {
+            throw field.refusal("would arrive changed, since the constructor of " + type.getSimpleName()
+                    + " changes it again; move that change to a static method that creates the record");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.swell.shared.codec;
+
+import io.swell.shared.input.Failures;
+import io.swell.shared.input.LogText;
+import io.swell.shared.input.ShortText;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Why a part of a value cannot be written or read. Each codec that it passes adds its step to the path of that part. */
+public final class ValueRefusal extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private static final int MOST_STEPS = 12;
+    private static final int LONGEST_CAUSE = 300;
+
+    private final transient Deque<String> path = new ArrayDeque<>();
+
+    /** The predicate continues a sentence that begins with the path. */
+    ValueRefusal(String predicate) {
+        this(predicate, null);
+    }
+
+    private ValueRefusal(String predicate, @Nullable Throwable cause) {
+        super(predicate, cause, false, false);
+    }
+
+    static ValueRefusal of(Class<?> type, String why) {
+        return new ValueRefusal("is a " + type.getTypeName() + ", which cannot be sent: " + why);
+    }
+
+    /** For a failure of Jackson or of the application's code, such as a constructor. */
+    static ValueRefusal because(Exception failure, String doing) {
+        if (failure instanceof ValueRefusal refusal) {
+            return refusal;
+        }
+        Throwable cause = failure instanceof ReflectiveOperationException && failure.getCause() != null
+                ? failure.getCause()
+                : failure;
+        String message = LogText.oneLine(ShortText.of(Failures.message(cause), LONGEST_CAUSE));
+        return new ValueRefusal("cannot be " + doing + ": " + cause.getClass().getSimpleName() + ": " + message, cause);
+    }
+
+    ValueRefusal in(String step) {
+        path.addFirst(step);
+        return this;
+    }
+
+    /** The sentence, which begins with the name of the whole value, such as {@code Shop.find: result}. */
+    public String describe(String value) {
+        List<String> steps = List.copyOf(path);
+        String where = steps.size() <= MOST_STEPS
+                ? String.join("", steps)
+                : String.join("", steps.subList(0, MOST_STEPS / 2)) + "…"
+                        + String.join("", steps.subList(steps.size() - MOST_STEPS / 2, steps.size()));
+        return value + where + " " + getMessage();
+    }
+}

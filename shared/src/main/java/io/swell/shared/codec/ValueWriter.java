@@ -1,0 +1,200 @@
+package io.swell.shared.codec;
+
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes one value. Objects that are sent by their fields get a number, and only that is written when one occurs again. So shared
+ * objects stay shared, and cycles arrive, if the reader can create each of their members before it has the member's parts.
+ */
+final class ValueWriter {
+
+    /** Reserved in CBOR, so that no value of version 0.3 begins with it. */
+    static final byte FIRST_BYTE = (byte) 0xFC;
+
+    /** Registered with IANA for an array of a type's name and its value. */
+    static final int NAMED = 27;
+
+    /** The key of an object's number, which precedes its fields. */
+    static final String NUMBER = "#";
+
+    static final CBORFactory CBOR = new CBORFactory();
+
+    /** Jackson reads at most 1,000 levels. */
+    private static final int DEEPEST = 998;
+
+    /** How the reader creates something that has parts. */
+    enum Created {
+        /** Before its parts, and with a number. */
+        FIRST,
+        /** A collection or array, which does not look into its elements until they are complete. */
+        AS_CONTAINER,
+        /** From parts that must be complete, as a record is. */
+        FROM_PARTS
+    }
+
+    /** Something whose parts are being written. */
+    private record Open(Object value, Created created, int depth, @Nullable Open outer) {}
+
+    private static final class Numbered {
+        private final int number;
+        private boolean isOpen = true;
+
+        Numbered(int number) {
+            this.number = number;
+        }
+    }
+
+    private CBORGenerator cbor;
+    private boolean onlyDeclared;
+    private boolean isTrial;
+    private int names;
+    private @Nullable Open open;
+    private @Nullable IdentityHashMap<Object, Numbered> numbers;
+    private final List<Object> inOrder = new ArrayList<>();
+
+    private ValueWriter(CBORGenerator cbor, boolean onlyDeclared) {
+        this.cbor = cbor;
+        this.onlyDeclared = onlyDeclared;
+    }
+
+    static byte[] bytesOf(@Nullable Object value, TypeCodec codec, boolean onlyDeclared) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(1);
+        bytes.write(FIRST_BYTE);
+        try (CBORGenerator cbor = CBOR.createGenerator(bytes)) {
+            codec.write(value, new ValueWriter(cbor, onlyDeclared));
+        }
+        return bytes.toByteArray();
+    }
+
+    CBORGenerator cbor() {
+        return cbor;
+    }
+
+    /** Whether a class that this process does not declare is refused, as another process with the same code would refuse it. */
+    boolean onlyDeclared() {
+        return onlyDeclared;
+    }
+
+    void beginNamed(String name) throws IOException {
+        names++;
+        requireDepth();
+        cbor.writeTag(NAMED);
+        cbor.writeStartArray();
+        cbor.writeString(name);
+    }
+
+    void endNamed() throws IOException {
+        names--;
+        cbor.writeEndArray();
+    }
+
+    /** Begins the parts of a value that has no number. */
+    void enter(Object value, Created created) {
+        for (Open it = open; it != null && it.created != Created.FIRST; it = it.outer) {
+            if (it.value == value) {
+                throw new ValueRefusal(
+                        "is part of a cycle: this " + value.getClass().getTypeName()
+                                + " contains itself; send an id in place of the reference back");
+            }
+        }
+        push(value, created);
+    }
+
+    void leave() {
+        open = open == null ? null : open.outer;
+    }
+
+    /** Writes the number of an object, and returns whether its fields must follow; {@link #endObject} ends them. */
+    boolean beginObject(Object value, Created created) throws IOException {
+        if (numbers == null) {
+            numbers = new IdentityHashMap<>(8);
+        }
+        Numbered known = numbers.get(value);
+        if (known != null) {
+            if (known.isOpen) {
+                requireCycleCanBeRead(value);
+            }
+            cbor.writeNumber(known.number);
+            return false;
+        }
+        push(value, created);
+        numbers.put(value, new Numbered(inOrder.size()));
+        cbor.writeStartObject();
+        cbor.writeFieldName(NUMBER);
+        cbor.writeNumber(inOrder.size());
+        inOrder.add(value);
+        return true;
+    }
+
+    void endObject(Object value) throws IOException {
+        Numbered numbered = numbers == null ? null : numbers.get(value);
+        if (numbered != null) {
+            numbered.isOpen = false;
+        }
+        leave();
+        cbor.writeEndObject();
+    }
+
+    private void requireCycleCanBeRead(Object first) {
+        for (Open it = open; it != null; it = it.outer) {
+            if (it.created == Created.FROM_PARTS) {
+                throw new ValueRefusal(
+                        "is part of a cycle through a " + it.value.getClass().getTypeName()
+                                + ", which can only be created from complete parts; send an id in place of the reference back,"
+                                + " or make that field transient");
+            } else if (it.value == first) {
+                return;
+            }
+        }
+    }
+
+    private void push(Object value, Created created) {
+        open = new Open(value, created, open == null ? 1 : open.depth + 1, open);
+        requireDepth();
+    }
+
+    private void requireDepth() {
+        if (names + (open == null ? 0 : open.depth) > DEEPEST) {
+            throw new ValueRefusal(
+                    "is nested more than " + DEEPEST + " levels deep; send a list in place of the chain");
+        }
+    }
+
+    /** Whether every process could read this value here. Within a trial it is false, which keeps the time of trials linear. */
+    boolean canWrite(Object value, TypeCodec codec) throws IOException {
+        if (isTrial) {
+            return false;
+        }
+        CBORGenerator real = cbor;
+        Open wasOpen = open;
+        int hadNames = names;
+        int hadNumbers = inOrder.size();
+        boolean wasOnlyDeclared = onlyDeclared;
+        try (CBORGenerator nowhere = CBOR.createGenerator(OutputStream.nullOutputStream())) {
+            cbor = nowhere;
+            isTrial = true;
+            onlyDeclared = true;
+            codec.write(value, this);
+            return true;
+        } catch (ValueRefusal cannotBeSent) {
+            return false;
+        } finally {
+            cbor = real;
+            open = wasOpen;
+            names = hadNames;
+            isTrial = false;
+            onlyDeclared = wasOnlyDeclared;
+            while (numbers != null && inOrder.size() > hadNumbers) {
+                numbers.remove(inOrder.remove(inOrder.size() - 1));
+            }
+        }
+    }
+}
