@@ -49,7 +49,10 @@ class PagePartTest {
                 """
                 swell.deployments {
                   asleep { handler = "io.swell.node.page.PagePartTest$Echo", autoscaling.min-replicas = 0 }
-                  awake { handler = "io.swell.node.page.PagePartTest$Echo", resources.cpu = 0.1 }
+                  awake {
+                    handler = "io.swell.node.page.PagePartTest$Echo", resources.cpu = 0.1
+                    autoscaling { min-replicas = 1, max-replicas = 1, share-when-quiet = false }
+                  }
                 }
                 """);
         node.awaitController();
