@@ -157,7 +157,7 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
             subscriber.onSubscribe(subscription);
         } else if (message instanceof Demand more) {
             if (more.elements() <= 0) {
-                fail(new IllegalArgumentException("a request must be positive, was: " + more.elements()));
+                fail(new IllegalArgumentException("a request must be positive (rule 3.9), was: " + more.elements()));
             }
             demand = demand + more.elements() < 0 ? Long.MAX_VALUE : demand + more.elements();
         } else if (message instanceof Answered answered) {
