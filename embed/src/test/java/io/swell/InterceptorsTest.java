@@ -9,6 +9,7 @@ import akka.NotUsed;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.handle.CallOptions;
 import io.swell.handle.OutgoingCall;
 import io.swell.handle.RequestFailure;
@@ -19,7 +20,6 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.TryAgain;
 import io.swell.service.Expected;
-import java.io.IOException;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -77,7 +77,7 @@ class InterceptorsTest {
         String declinedOnce();
 
         @Expected(type = NoSuchElementException.class, status = 404)
-        void fail(String how) throws SoldOut, IOException, TestAbortedException;
+        void fail(String how) throws SoldOut, JsonProcessingException, TestAbortedException;
     }
 
     private static final ThreadLocal<@Nullable String> TENANT = new ThreadLocal<>();
@@ -143,7 +143,7 @@ class InterceptorsTest {
         }
 
         @Override
-        public void fail(String how) throws SoldOut, IOException {
+        public void fail(String how) throws SoldOut, JsonProcessingException {
             switch (how) {
                 case "own" -> throw new SoldOut();
                 case "expected" -> throw new NoSuchElementException("no such order");
@@ -325,7 +325,9 @@ class InterceptorsTest {
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessage("the model is broken");
         assertEnds("fail RequestFailure", "fail TestAbortedException");
-        assertThatThrownBy(() -> shop.fail("subclass")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> shop.fail("subclass"))
+                .isInstanceOf(JsonProcessingException.class)
+                .hasMessageStartingWith("stored data");
         assertEnds("fail RequestFailure", "fail JsonParseException");
 
         assertThat(json(caller, "fail", "\"expected\""))

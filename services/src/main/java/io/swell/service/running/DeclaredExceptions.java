@@ -249,7 +249,10 @@ public final class DeclaredExceptions {
     private Map<Field, DeclaredType> typedFields(Class<?> type) {
         return fields.computeIfAbsent(type, it -> {
             Map<Field, DeclaredType> typed = new LinkedHashMap<>();
-            fieldsOf(it).forEach(field -> typed.put(field, format.declared(field.getGenericType(), nameOf(field))));
+            fieldsOf(it)
+                    .filter(field -> format.problemsOf(field.getGenericType(), nameOf(field))
+                            .isEmpty())
+                    .forEach(field -> typed.put(field, format.declared(field.getGenericType(), nameOf(field))));
             return typed;
         });
     }

@@ -72,6 +72,11 @@ public final class ExceptionRules {
         return declared;
     }
 
+    /** Whether it is a declared class of the application. */
+    boolean isOwn(Class<?> type) {
+        return own.contains(type);
+    }
+
     /** What is wrong with the annotations. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();

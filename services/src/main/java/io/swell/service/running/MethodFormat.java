@@ -48,7 +48,10 @@ public final class MethodFormat {
         List<String> problems = new ArrayList<>();
         method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
         problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
-        method.exceptions().forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
+        // Users cannot change the exception of a library, so it arrives without the fields that cannot be sent.
+        method.exceptions().stream()
+                .filter(method.exceptionRules()::isOwn)
+                .forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
         if (Arrays.stream(method.method().getParameters())
                         .filter(it -> it.isAnnotationPresent(Key.class))
                         .count()
