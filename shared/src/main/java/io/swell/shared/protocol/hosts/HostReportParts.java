@@ -121,7 +121,9 @@ public final class HostReportParts {
                 + bytes(replica.replica())
                 + replica.version().length()
                 + MOST_BYTES_PER_CHARACTER
-                        * (replica.detail().length() + replica.cycle().length())
+                        * (replica.detail().length()
+                                + replica.cycle().length()
+                                + replica.onlyLocal().length())
                 + replica.ref().path().toStringWithoutAddress().length()
                 + MOST_HOST_NAME;
     }
