@@ -33,8 +33,9 @@ class PoolMemoryTest {
     private static ActorRef<ControllerCommand> begin(ControllerFixture cluster) {
         ActorRef<ControllerCommand> controller = cluster.start();
         cluster.expectHost(HostCommand.IntroduceController.class);
-        cluster.report(controller, List.of());
+        // The load comes first: a plan without it is put off by a second, and the clock stands still.
         cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
+        cluster.report(controller, List.of());
         return controller;
     }
 
