@@ -16,6 +16,7 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,7 @@ class ResponseStreamsTest {
 
     @Test
     void aStreamKeepsItsSlotAndDelaysTheDrainUntilItEnds() {
+        PayloadFormat.get(system).declare(Download.class); // as a handle does
         Download download = download();
         CompletableFuture<RequestContext> request = new CompletableFuture<>();
         RequestHandler<String, Download> handler = (name, context) -> {
