@@ -145,6 +145,10 @@ final class Pool {
     /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
     void judge(Strangers strangers, boolean allReported, List<Demand> demands, long now) {
         roster.spare(strangers, allReported, now);
+        if (!isOwn()) {
+            retirements.roll.cancel(config); // the other autoscaler replaces the nodes
+            roster.takeFailedStarts();
+        }
         if (!mayChange()) {
             return;
         }

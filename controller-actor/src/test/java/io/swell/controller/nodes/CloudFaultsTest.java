@@ -197,6 +197,52 @@ class CloudFaultsTest {
     }
 
     @Test
+    void poolsOfDifferentSizesSettleWithinAFifthOfTheLowestPrice() {
+        Seeds.check(Integer.getInteger("seeds", 5), random -> {
+            PooledCluster cluster = new PooledCluster(
+                    SPOT + "node-pools.large { resources.cpu = 8, price-per-hour = 0.08 }", random.nextLong());
+            int replicas = 0;
+            for (int change = 0; change < 5; change++) {
+                replicas = 1 + random.nextInt(20);
+                cluster.scale("web", replicas).run(25);
+            }
+            double lowest = Double.MAX_VALUE;
+            for (int large = 0; large <= 3; large++) {
+                lowest = Math.min(lowest, 0.08 * large + 0.03 * Math.ceil(Math.max(0, replicas - 8 * large) / 2.0));
+            }
+
+            assertThat(price(cluster.run(400))).as(replicas + " replicas").isLessThanOrEqualTo(1.2 * lowest);
+            cluster.orders.clear();
+            assertThat(cluster.run(150).orders).isEmpty();
+        });
+    }
+
+    @Test
+    void aRollWhoseNodesNeverJoinStops() {
+        PooledCluster cluster = new PooledCluster(SPOT + REGULAR + "node-pool-defaults.start-timeout = 1m");
+        cluster.scale("web", 4).run(25).platform().fate = Fate.ISOLATED;
+        cluster.scaler.planner().roll("a-spot");
+
+        assertThat(cluster.run(120).platform().machines).containsOnlyKeys("a-spot-1", "a-spot-2");
+        assertThat(cluster.platform("regular").orders).isZero();
+        assertThat(cluster.pool().troubles())
+                .contains("the roll has stopped: node a-spot-3 did not join within start-timeout");
+    }
+
+    @Test
+    void aRollOfAFullPoolAtItsMaximumWaitsAndSaysWhy() {
+        PooledCluster cluster = new PooledCluster(SPOT + "node-pools.a-spot.max-nodes = 2");
+        cluster.scale("web", 4).run(25).scaler.planner().roll("a-spot");
+
+        assertThat(cluster.run(30).pool().troubles())
+                .singleElement()
+                .asString()
+                .endsWith("is outdated: its replacement needs one node more, but max-nodes is 2");
+        reconfigure(cluster, "max-nodes = 3");
+        assertThat(cluster.run(60).platform().machines).containsOnlyKeys("a-spot-3", "a-spot-4");
+    }
+
+    @Test
     void plainReplicasDoNotKeepAGpuNode() {
         PooledCluster cluster = new PooledCluster(
                 SPOT
