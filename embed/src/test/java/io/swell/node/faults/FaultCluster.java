@@ -6,6 +6,7 @@ import akka.remote.PhiAccrualFailureDetector;
 import io.swell.testsupport.ForkedJvm;
 import io.swell.testsupport.ForkedJvmCommand;
 import io.swell.testsupport.FreePorts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ final class FaultCluster implements AutoCloseable {
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private int seedNodes;
+    private List<String> nameFlags = List.of();
     private String classPath = ForkedJvmCommand.testsClassPath();
     private @Nullable TestHosts hosts;
 
@@ -73,6 +75,12 @@ final class FaultCluster implements AutoCloseable {
     /** Starts each node on the host with its number, the first one on 0. */
     FaultCluster onHosts(TestHosts made) {
         hosts = made;
+        return this;
+    }
+
+    /** Calls the nodes {@code host0} and so on. Their JVMs look names up in this file, and cache none for more than a second. */
+    FaultCluster withNames(Path hostsFile) {
+        nameFlags = List.of("-Djdk.net.hosts.file=" + hostsFile, "-Dsun.net.inetaddr.ttl=1");
         return this;
     }
 
@@ -130,6 +138,7 @@ final class FaultCluster implements AutoCloseable {
                                 settings);
         ForkedJvm jvm = ForkedJvm.of(FaultNode.class, config)
                 .jvmFlags("-Xmx192m", FaultNode.nameFlag(name))
+                .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
                 .through(hosts == null ? new String[0] : hosts.through(number))
                 .start(name);
@@ -139,6 +148,9 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private String host(int number) {
+        if (!nameFlags.isEmpty()) {
+            return "host" + number;
+        }
         return hosts == null ? "127.0.0.1" : hosts.address(number);
     }
 

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Hosts on this machine: network namespaces of Linux with an address each, in two parts of one network. They reach each other
@@ -19,11 +21,30 @@ final class TestHosts implements AutoCloseable {
         OTHER
     }
 
+    /** What a host does with the packets of TCP. */
+    enum Firewall {
+        OPEN("accept", "accept"),
+        DROPS("drop", "drop"),
+        /** As if no program listened. */
+        REJECTS("reject", "reject"),
+        /** Its packets arrive, but it gets none. */
+        ONE_WAY("drop", "accept");
+
+        private final String incoming;
+        private final String outgoing;
+
+        Firewall(String incoming, String outgoing) {
+            this.incoming = incoming;
+            this.outgoing = outgoing;
+        }
+    }
+
     private static final String PREFIX = "10.203.0.";
 
     private final String name = "swell-" + ProcessHandle.current().pid();
     private final String hub = name + "-hub";
     private final List<String> namespaces = new ArrayList<>();
+    private final Map<Integer, Integer> replaced = new HashMap<>();
 
     TestHosts() {
         add(hub);
@@ -41,6 +62,21 @@ final class TestHosts implements AutoCloseable {
         return "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/sbin/ip"));
     }
 
+    /** Whether it can also give them firewalls. */
+    static boolean canHaveFirewalls() {
+        return arePossible() && Files.isExecutable(Path.of("/usr/sbin/nft"));
+    }
+
+    /** Gives a host a firewall against all others, in place of the one that it had. */
+    void firewall(int number, Firewall firewall) {
+        String rules = "flush ruleset; add table inet cut;"
+                + " add chain inet cut in { type filter hook input priority 0; };"
+                + " add chain inet cut out { type filter hook output priority 0; };"
+                + " add rule inet cut in iifname eth0 meta l4proto tcp " + firewall.incoming + ";"
+                + " add rule inet cut out oifname eth0 meta l4proto tcp " + firewall.outgoing;
+        ip("netns", "exec", namespace(number), "nft", rules);
+    }
+
     /** Adds a host. */
     void add(int number, Part part) {
         String host = namespace(number);
@@ -53,7 +89,14 @@ final class TestHosts implements AutoCloseable {
     }
 
     String address(int number) {
-        return PREFIX + (number + 1);
+        return PREFIX + (replaced.getOrDefault(number, number) + 1);
+    }
+
+    /** Takes a host away without closing its connections, and adds another one with this number and the address of {@code unused}. */
+    void replace(int number, int unused) {
+        ip("-n", hub, "link", "del", link(number));
+        add(unused, Part.ONE);
+        replaced.put(number, unused);
     }
 
     /** What runs a command on a host. */
@@ -83,7 +126,7 @@ final class TestHosts implements AutoCloseable {
     }
 
     private String namespace(int number) {
-        return name + "-" + number;
+        return name + "-" + replaced.getOrDefault(number, number);
     }
 
     private static String link(int number) {
