@@ -14,6 +14,7 @@ import io.swell.handle.RequestFailure.Kind;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.Call;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -236,14 +237,16 @@ class DeploymentHandleTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("requestsThatThrow")
-    void aRequestWhoseOwnMethodThrowsFailsAndTheHandleGoesOn(Object request) throws Exception {
+    void aRequestWhoseOwnMethodThrowsReachesALocalReplicaAndTheHandleGoesOn(Object request) throws Exception {
         try (HandleBench bench = new HandleBench()) {
             ActorRef<HandleCommand> running = bench.handle();
             bench.route(running, "r1");
             DeploymentHandle<Object, String> echo =
                     new DeploymentHandle<>(ECHO, running, bench.kit.system(), String.class, TIMEOUT);
 
-            assertThat(failureOf(echo.call(request)).kind()).isEqualTo(Kind.HANDLER_FAILED);
+            CompletionStage<String> odd = echo.call(request);
+            HandleBench.complete(bench.replica("r1").expectMessageClass(Execute.class), "passed");
+            assertThat(odd.toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo("passed");
 
             CompletionStage<String> next = echo.call("next");
             HandleBench.complete(bench.executed("r1", "next"), "done");
