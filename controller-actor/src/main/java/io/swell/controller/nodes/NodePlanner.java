@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * where do the replicas of those nodes go?             {@link Replacements}, {@link Relocation}
  * which room stays free?                               {@link SpareRoom}
  * which nodes can the others do without?               {@link Consolidation}
- * would other nodes be cheaper?                        {@link Exchange}
+ * would other nodes be cheaper?                        {@link NodeExchange}
  * what follows for fleet, hosts and providers?         {@link Pool}, {@link ProviderLine}
  * </pre>
  *
@@ -48,7 +48,7 @@ public final class NodePlanner implements NodeSupply {
 
     private final Map<String, Pool> pools = new TreeMap<>();
     private final Strangers strangers = new Strangers();
-    private final Exchange exchange = new Exchange();
+    private final NodeExchange exchange = new NodeExchange();
 
     private @Nullable Plan latest;
     private boolean isEnding;

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Measures how many nodes of each pool the load itself needs: the replicas that its {@link OfferedLoad} keeps busy, perfectly packed. The
+ * Measures how many nodes of each pool the load itself needs: the replicas that its {@link OfferedConcurrency} keeps busy, perfectly packed. The
  * fixed fleet that a pool's cost is compared with follows from that, and so does not grow with a policy's reserve or overshoot.
  */
 final class NodesForLoad {
@@ -36,7 +36,7 @@ final class NodesForLoad {
     private final Autoscaler autoscaler;
     private final DeployedSpecs specs;
     private final NodePlanner planner;
-    private final Map<DeploymentId, OfferedLoad> loads = new HashMap<>();
+    private final Map<DeploymentId, OfferedConcurrency> loads = new HashMap<>();
     private long measuredMicros;
 
     NodesForLoad(Autoscaler autoscaler, DeployedSpecs specs, NodePlanner planner, long nowMicros) {
@@ -69,10 +69,10 @@ final class NodesForLoad {
 
     private int replicas(DeploymentConfig config, double seconds) {
         DeploymentLoad load = autoscaler.load().load(config.id());
-        OfferedLoad.Sample sample = new OfferedLoad.Sample(
+        OfferedConcurrency.Sample sample = new OfferedConcurrency.Sample(
                 load.arrivals(), load.ends(), load.workedMicros(), load.ongoing() - load.queued());
         AutoscalingConfig scaling = config.autoscaling();
-        double offered = loads.computeIfAbsent(config.id(), first -> new OfferedLoad(sample))
+        double offered = loads.computeIfAbsent(config.id(), first -> new OfferedConcurrency(sample))
                 .after(seconds, sample, patience(scaling).toMillis() / 1e3);
         double busy = Math.min(scaling.maxReplicas(), Math.ceil(offered / config.maxOngoingRequests() - NO_LOAD));
         return Math.max(autoscaler.of(config.id()).need().least(), (int) busy);

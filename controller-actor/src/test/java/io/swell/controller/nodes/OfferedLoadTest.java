@@ -3,12 +3,12 @@ package io.swell.controller.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.swell.controller.nodes.OfferedLoad.Sample;
+import io.swell.controller.nodes.OfferedConcurrency.Sample;
 import org.junit.jupiter.api.Test;
 
 class OfferedLoadTest {
 
-    private final OfferedLoad load = new OfferedLoad(new Sample(0, 0, 0, 0));
+    private final OfferedConcurrency load = new OfferedConcurrency(new Sample(0, 0, 0, 0));
     private long arrivals;
     private long ends;
     private long workedMicros;

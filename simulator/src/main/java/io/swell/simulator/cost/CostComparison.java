@@ -74,7 +74,7 @@ public record CostComparison(
             others.add(kubernetes.play(EmulatedKubernetes.USUAL));
             others.add(kubernetes.tuned(Comparator.comparingDouble(each -> amount(each.bill(), isPriced)), progress));
         }
-        Bill controllers = Footprint.of(CONTROLLER, pools)
+        Bill controllers = NodeShare.of(CONTROLLER, pools)
                 .map(each -> Bill.of(
                         CONTROLLERS * each.share() * seconds, each.pool().pricePerHour()))
                 .orElseGet(

@@ -49,7 +49,7 @@ final class FixedFleet {
     private int fill(NodePoolConfig pool, List<HomedLoad> loads, Map<String, Lateness> lateness) {
         List<double[]> nodes = new ArrayList<>();
         while (nodes.size() < pool.minNodes()) {
-            nodes.add(Footprint.emptyNode(pool));
+            nodes.add(NodeShare.emptyNode(pool));
         }
         List<HomedLoad> largestFirst = loads.stream()
                 .sorted(Comparator.comparingDouble(each -> -each.footprint().share()))
@@ -60,7 +60,7 @@ final class FixedFleet {
                 if (largestFirst.get(i).footprint().takeFirst(nodes)) {
                     placed++;
                 } else {
-                    nodes.add(Footprint.emptyNode(pool));
+                    nodes.add(NodeShare.emptyNode(pool));
                 }
             }
         }

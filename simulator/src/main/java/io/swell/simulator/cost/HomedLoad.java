@@ -5,12 +5,12 @@ import io.swell.simulator.swell.ClusterSimulation.Load;
 import java.util.List;
 
 /** A deployment, its requests, and the pool on which its replicas run. */
-record HomedLoad(Load load, Footprint footprint) {
+record HomedLoad(Load load, NodeShare footprint) {
 
     /** Leaves out the deployments that no pool fits. They have no requests, or Swell's simulation would have refused them. */
     static List<HomedLoad> of(List<Load> loads, List<NodePoolConfig> pools) {
         return loads.stream()
-                .flatMap(load -> Footprint.of(load.deployment().resources(), pools).stream()
+                .flatMap(load -> NodeShare.of(load.deployment().resources(), pools).stream()
                         .map(footprint -> new HomedLoad(load, footprint)))
                 .toList();
     }

@@ -66,7 +66,7 @@ final class KarpenterPool {
         this.config = config;
         this.machineStartSeconds = machineStartSeconds;
         while (open.size() < config.minNodes()) {
-            open.add(new Machine(Footprint.emptyNode(config), 0));
+            open.add(new Machine(NodeShare.emptyNode(config), 0));
         }
     }
 
@@ -141,7 +141,7 @@ final class KarpenterPool {
     /** The scheduler's default takes the node that is least allocated. */
     private void schedule(int now) {
         for (Pod pod : pending) {
-            Footprint footprint = pod.owner.footprint();
+            NodeShare footprint = pod.owner.footprint();
             Machine best = null;
             for (Machine each : open) {
                 if (each.readyAt <= now && footprint.fits(each.taken) && (best == null || each.share < best.share)) {
@@ -166,10 +166,10 @@ final class KarpenterPool {
             return;
         }
         List<double[]> planned = roomWithout(null);
-        for (Footprint footprint : largestFirst(pending)) {
+        for (NodeShare footprint : largestFirst(pending)) {
             if (!footprint.takeFirst(planned) && nodes() < config.maxNodes()) {
-                open.add(new Machine(Footprint.emptyNode(config), now == 0 ? 0 : now + machineStartSeconds));
-                planned.add(Footprint.emptyNode(config));
+                open.add(new Machine(NodeShare.emptyNode(config), now == 0 ? 0 : now + machineStartSeconds));
+                planned.add(NodeShare.emptyNode(config));
                 footprint.take(planned.get(planned.size() - 1), 1);
             }
         }
@@ -202,7 +202,7 @@ final class KarpenterPool {
 
     /** Most of the time the sums already show that no node can go. */
     private boolean hasANodeOfRoom(List<Pod> homeless) {
-        double[] sum = Footprint.emptyNode(config);
+        double[] sum = NodeShare.emptyNode(config);
         homeless.forEach(pod -> pod.owner.footprint().take(sum, 1));
         for (int resource = 0; resource < sum.length; resource++) {
             for (Machine each : open) {
@@ -225,7 +225,7 @@ final class KarpenterPool {
         return room;
     }
 
-    private static List<Footprint> largestFirst(List<Pod> pods) {
+    private static List<NodeShare> largestFirst(List<Pod> pods) {
         return pods.stream()
                 .map(pod -> pod.owner.footprint())
                 .sorted(Comparator.comparingDouble(each -> -each.share()))

@@ -26,7 +26,7 @@ final class PodSet {
         resize(scaling.initialPods(), 0);
     }
 
-    Footprint footprint() {
+    NodeShare footprint() {
         return load.footprint();
     }
 

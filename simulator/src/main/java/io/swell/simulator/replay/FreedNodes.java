@@ -6,7 +6,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
-import io.swell.simulator.cost.Footprint;
+import io.swell.simulator.cost.NodeShare;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,20 +40,20 @@ public record FreedNodes(NodePoolConfig pool, double share, double idleShare, do
     }
 
     private static Optional<FreedNodes> alone(DeploymentConfig deployment, SwellSettings settings) {
-        return Footprint.of(deployment.resources(), settings.nodePools())
+        return NodeShare.of(deployment.resources(), settings.nodePools())
                 .filter(footprint -> deployment.hosted())
                 .map(footprint ->
                         new FreedNodes(footprint.pool(), footprint.share(), idleShare(deployment, footprint), 0));
     }
 
     /** A quiet replica that shares keeps all resources but processors. */
-    private static double idleShare(DeploymentConfig deployment, Footprint whole) {
+    private static double idleShare(DeploymentConfig deployment, NodeShare whole) {
         if (!deployment.autoscaling().overlays().shareWhenQuiet()) {
             return whole.share();
         }
         Map<String, Double> reserved = new HashMap<>(deployment.resources().amounts());
         reserved.computeIfPresent("cpu", (name, cpu) -> cpu * IDLE_CPU_SHARE);
-        return Footprint.of(new ResourceAmounts(reserved), List.of(whole.pool()))
+        return NodeShare.of(new ResourceAmounts(reserved), List.of(whole.pool()))
                 .orElse(whole)
                 .share();
     }

@@ -4,7 +4,7 @@ package io.swell.controller.nodes;
  * How many requests of a deployment would run at a time if none had to wait: arrivals per second times the service time. Unlike running
  * or ongoing requests, it does not depend on how many replicas there were.
  */
-final class OfferedLoad {
+final class OfferedConcurrency {
 
     /** The mean service time is that of about so many latest requests. */
     private static final double REMEMBERED_REQUESTS = 200;
@@ -17,7 +17,7 @@ final class OfferedLoad {
     private double ends;
     private double concurrency;
 
-    OfferedLoad(Sample first) {
+    OfferedConcurrency(Sample first) {
         this.before = first;
         this.concurrency = first.running();
     }

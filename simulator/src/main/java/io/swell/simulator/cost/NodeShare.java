@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What one replica takes of a node of its pool: a share of each resource that the pool declares. */
-public final class Footprint {
+public final class NodeShare {
 
     /** Ten times 0.1 fits into 1. */
     private static final double TOLERANCE = 1e-9;
@@ -20,7 +20,7 @@ public final class Footprint {
     private final double[] shares;
     private final double largest;
 
-    private Footprint(ResourceAmounts need, NodePoolConfig pool) {
+    private NodeShare(ResourceAmounts need, NodePoolConfig pool) {
         this.pool = pool;
         this.shares = new TreeMap<>(pool.resources().amounts())
                 .entrySet().stream()
@@ -30,12 +30,12 @@ public final class Footprint {
     }
 
     /** Like the planner, it leaves scarce resources to the replicas that need them, and then takes the cheapest pool. Empty if none fits. */
-    public static Optional<Footprint> of(ResourceAmounts need, List<NodePoolConfig> pools) {
+    public static Optional<NodeShare> of(ResourceAmounts need, List<NodePoolConfig> pools) {
         return pools.stream()
                 .filter(pool -> hasAllKinds(pool, need))
-                .map(pool -> new Footprint(need, pool))
+                .map(pool -> new NodeShare(need, pool))
                 .filter(each -> each.largest <= 1 + TOLERANCE)
-                .min(Comparator.<Footprint>comparingInt(each -> Packing.scarceKinds(each.pool.resources()))
+                .min(Comparator.<NodeShare>comparingInt(each -> Packing.scarceKinds(each.pool.resources()))
                         .thenComparingDouble(each -> each.pool.pricePerHour() * each.largest));
     }
 

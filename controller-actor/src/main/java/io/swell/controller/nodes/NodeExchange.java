@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Old and new nodes are both paid for during one start. So a saving must have been possible for as long as it takes to earn that back,
  * and for at least three starts: load that comes and goes faster exchanges nothing.
  */
-final class Exchange {
+final class NodeExchange {
 
     /** The new nodes cost at most this share of the old ones. */
     private static final double MARGIN = 0.9;
@@ -73,7 +73,7 @@ final class Exchange {
         List<Room> old = layout.open.stream()
                 .filter(room -> room.isDearer() && from.contains(room.member().process()))
                 .toList();
-        if (old.size() < from.size() || !old.stream().allMatch(Exchange::mayMove)) {
+        if (old.size() < from.size() || !old.stream().allMatch(NodeExchange::mayMove)) {
             fail(now);
         } else if (arrived.isEmpty() && !reserve(layout, now)) {
             fail(now);
