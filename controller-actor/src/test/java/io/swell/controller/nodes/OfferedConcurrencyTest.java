@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.controller.nodes.OfferedConcurrency.Sample;
 import org.junit.jupiter.api.Test;
 
-class OfferedLoadTest {
+class OfferedConcurrencyTest {
 
     private final OfferedConcurrency load = new OfferedConcurrency(new Sample(0, 0, 0, 0));
     private long arrivals;
