@@ -24,6 +24,7 @@ import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.HostsAnswer;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.PoolAnswer;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
 import io.swell.shared.protocol.RemovedAnswer;
@@ -73,7 +74,25 @@ class ControllerActorTest {
                         ControllerCommand.SetReportInterval.class,
                         ControllerCommand.CanaryCounts.class,
                         ControllerCommand.OfferBacklog.class,
+                        ControllerCommand.ChangePool.class,
+                        ControllerCommand.OrderNodes.class,
                         ControllerCommand.Local.class));
+    }
+
+    @Test
+    void refusesToChangeOrRollAPoolThatItDoesNotHave() {
+        cluster.expectIntroduction(controller);
+        TestProbe<PoolAnswer> asker = cluster.kit.createTestProbe();
+
+        controller.tell(new ControllerCommand.ChangePool(
+                "gpu", "{}", ControllerCommand.ChangeDeployment.ANY, false, asker.getRef()));
+        controller.tell(
+                new ControllerCommand.OrderNodes(ControllerCommand.OrderNodes.Action.ROLL, "gpu", asker.getRef()));
+
+        assertThat(asker.receiveSeveralMessages(2)).allSatisfy(answer -> {
+            assertThat(answer.result()).isEqualTo(PoolAnswer.Result.NO_POOL);
+            assertThat(answer.objection()).contains("has no pool gpu");
+        });
     }
 
     @Test
