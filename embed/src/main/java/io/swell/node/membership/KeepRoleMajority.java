@@ -1,6 +1,7 @@
 package io.swell.node.membership;
 
 import akka.cluster.Member;
+import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
 import akka.cluster.sbr.DowningStrategy;
 import java.util.Collection;
@@ -41,17 +42,31 @@ final class KeepRoleMajority extends DowningStrategy {
         if (hasIndirectlyConnected()) {
             return DowningStrategy.DownIndirectlyConnected$.MODULE$;
         }
-        if (!isLarger(reachableMembers(), unreachableMembers())) {
+        if (!isLarger(reachableMembers(), withDowned(unreachableMembers()))) {
             return DowningStrategy.DownReachable$.MODULE$;
         }
-        return isLarger(reachableMembers(false, true), unreachableMembers(true, false))
+        return isLarger(reachableMembers(false, true), withDowned(unreachableMembers(true, false)))
                 ? DowningStrategy.DownUnreachable$.MODULE$
                 : DowningStrategy.DownAll$.MODULE$;
     }
 
-    private boolean isLarger(SortedSet<Member> here, SortedSet<Member> there) {
+    /**
+     * The other side, with the lost members that are downed but not yet removed. A member is removed only when all others have seen
+     * that it is downed, so until then the other side may still count it. Without them, a node that notices the loss of the others one
+     * by one would down one of three, then one of two, and live on beside the real cluster.
+     */
+    private Set<Member> withDowned(SortedSet<Member> unreachable) {
+        Set<Member> otherSide = new HashSet<>(CollectionConverters.asJava(unreachable));
+        if (!otherSide.isEmpty()) {
+            CollectionConverters.asJava(allMembersInDC()).stream()
+                    .filter(member -> member.status().equals(MemberStatus.down()) && unreachable(member))
+                    .forEach(otherSide::add);
+        }
+        return otherSide;
+    }
+
+    private boolean isLarger(SortedSet<Member> here, Set<Member> otherSide) {
         Set<Member> thisSide = new HashSet<>(CollectionConverters.asJava(here));
-        Set<Member> otherSide = CollectionConverters.asJava(there);
         long moreOfRole = withRole(thisSide) - withRole(otherSide);
         if (moreOfRole != 0) {
             return moreOfRole > 0;

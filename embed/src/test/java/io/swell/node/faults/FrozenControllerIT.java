@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Test;
 class FrozenControllerIT {
 
     /**
-     * A stopped process still accepts connections, so only missing heartbeats show it. When it continues, it must first find
-     * <em>all</em> others unreachable: their answers to its old heartbeats arrive one by one, and a node that downs one of two
-     * members and then one of one takes itself for the majority.
+     * A stopped process still accepts connections, so only missing heartbeats show it. With these times, a node that continues and
+     * finds an old answer of one member downs the other member before it misses the first.
      */
     private static final String SETTINGS = FaultCluster.HEARTBEATS
             + """
@@ -32,12 +31,15 @@ class FrozenControllerIT {
             cluster.awaitReplicas(4, controller, one);
 
             // The controller is stopped during an upscale delay, which is long over when it continues.
+            // One member answers its last heartbeats only then, so it reads these answers when it continues.
             int beforeSleep = controller.now();
-            one.load(4);
+            other.jvm().freeze();
+            one.load(5);
             controller.awaitStatus(beforeSleep, "status with more load", LONG, status -> status.ongoing() > 8);
             int from = one.now();
             long frozenAt = System.currentTimeMillis();
             controller.jvm().freeze();
+            other.jvm().thaw();
             Line.Pulse again = one.awaitStatus(from, "status of term 2", LONG, status -> status.term() > 1);
             cluster.awaitReplicas(6, one, other);
 

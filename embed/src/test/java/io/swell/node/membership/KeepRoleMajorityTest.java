@@ -64,6 +64,36 @@ class KeepRoleMajorityTest {
         }
     }
 
+    /** A side that notices the loss of the others one by one has downed some of them before it misses the rest. */
+    @Test
+    void aSideDecidesTheSameAfterItHasDownedAPartOfTheOtherSide() {
+        for (int controllers = 0; controllers <= ALL; controllers++) {
+            for (int side = 1; side < ALL; side++) {
+                int other = ALL & ~side;
+                boolean atOnce = lives(side, controllers, number -> MemberStatus.up());
+                for (int part = (other - 1) & other; part > 0; part = (part - 1) & other) {
+                    int downed = part;
+                    assertThat(lives(side, controllers, number -> status(downed, number)))
+                            .as("%s after downing %s, with controllers %s", bits(side), bits(downed), bits(controllers))
+                            .isEqualTo(atOnce);
+                }
+            }
+        }
+    }
+
+    /** As when an operator has downed them, or they have started again at the same addresses. */
+    @Test
+    void aSideLivesIfAllOthersAreDowned() {
+        for (int side = 1; side < ALL; side++) {
+            int downed = ALL & ~side;
+            assertThat(lives(side, ALL, number -> status(downed, number))).isTrue();
+        }
+    }
+
+    private static MemberStatus status(int downed, int number) {
+        return (downed >> number & 1) == 1 ? MemberStatus.down() : MemberStatus.up();
+    }
+
     private static void assertNotBoth(
             int informed, int other, int controllers, int changing, MemberStatus before, MemberStatus after) {
         boolean both = lives(informed, controllers, number -> number == changing ? after : MemberStatus.up())
