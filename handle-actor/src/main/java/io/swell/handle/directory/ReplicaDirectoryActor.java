@@ -52,9 +52,8 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private record WatchAgain(ReplicaId replica) implements DirectoryCommand.Local {}
 
-    private enum Ignored implements DirectoryCommand.Local {
-        INSTANCE
-    }
+    /** The replica has ended, and its last answers may still be on their way. */
+    private record Gone(ReplicaId replica) implements DirectoryCommand.Local {}
 
     private record GraceOver(ReplicaId replica) implements DirectoryCommand.Local {}
 
@@ -144,7 +143,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .onMessage(ReplicaTerminated.class, this::onReplicaTerminated)
                 .onMessage(StillRuns.class, this::onStillRuns)
                 .onMessage(WatchAgain.class, this::onWatchAgain)
-                .onMessage(Ignored.class, ignored -> this)
+                .onMessage(Gone.class, gone -> beginGrace(gone.replica()))
                 .onMessage(GraceOver.class, this::onGraceOver)
                 .onMessage(HandleTerminated.class, this::onHandleTerminated)
                 .onMessage(Unused.class, this::onUnused)
@@ -263,15 +262,22 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         find(replica.deployment()).ifPresent(table -> {
             table.end(replica);
             table.publish();
-            table.ended(replica).ifPresent(this::askWhetherItRuns);
         });
+        Optional<KnownReplica> mayRun = find(replica.deployment())
+                .flatMap(table -> table.ended(replica))
+                .filter(known -> known.load().isReachable());
+        mayRun.ifPresent(this::askWhetherItRuns);
+        return mayRun.isPresent() ? this : beginGrace(replica);
+    }
+
+    private Behavior<DirectoryCommand> beginGrace(ReplicaId replica) {
         getContext().scheduleOnce(deathGrace, getContext().getSelf(), new GraceOver(replica));
         return this;
     }
 
     /**
      * Akka reports the end of an actor at once if its node runs at the address of a former member, and this node has not yet heard
-     * that the new one is a member.
+     * that the new one is a member. The calls that the replica has are kept until it is known whether it runs.
      */
     private void askWhetherItRuns(KnownReplica replica) {
         ReplicaId id = replica.load().replica();
@@ -281,7 +287,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                         (answer, lost) -> answer instanceof ActorIdentity identity
                                         && identity.getActorRef().isPresent()
                                 ? new StillRuns(id)
-                                : Ignored.INSTANCE);
+                                : new Gone(id));
     }
 
     private Behavior<DirectoryCommand> onStillRuns(StillRuns message) {

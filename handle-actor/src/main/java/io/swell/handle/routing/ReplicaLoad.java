@@ -174,7 +174,7 @@ public final class ReplicaLoad {
         wakeParked();
     }
 
-    boolean isReachable() {
+    public boolean isReachable() {
         return reachable;
     }
 

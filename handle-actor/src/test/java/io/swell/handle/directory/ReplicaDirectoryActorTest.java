@@ -256,9 +256,13 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         assertThat(routable(table())).containsExactly("r1");
 
-        ((InternalActorRef) Adapter.toClassic(directory))
-                .sendSystemMessage(new DeathWatchNotification(Adapter.toClassic(r1.getRef()), false, true));
+        InternalActorRef slow = (InternalActorRef) Adapter.toClassic(r1.getRef());
+        slow.suspend();
+        reportTheEndOf(slow);
         assertThat(routable(table())).isEmpty();
+        reach(NodeState.REACHABLE);
+        time.timePasses(GRACE);
+        slow.resume(null);
         assertThat(routable(table())).containsExactly("r1");
         time.timePasses(GRACE);
         handle.expectNoMessage(Duration.ZERO);
@@ -266,6 +270,24 @@ class ReplicaDirectoryActorTest {
         time.timePasses(Duration.ofSeconds(1));
         r1.stop();
         assertThat(routable(table())).isEmpty();
+    }
+
+    // A fail-over must not wait for the answer of a node that is lost.
+    @Test
+    void aReplicaOnAnUnreachableNodeIsDeclaredDeadWithoutAQuestion() {
+        subscribe();
+        tell(1, 1, true, whole(ECHO, List.of(r1)));
+        table();
+        InternalActorRef silent = (InternalActorRef) Adapter.toClassic(r1.getRef());
+        silent.suspend();
+        reach(NodeState.UNREACHABLE);
+        handle.expectMessageClass(DirectoryNotice.ReplicasUnreachable.class);
+
+        reportTheEndOf(silent);
+        assertThat(routable(table())).isEmpty();
+        reach(NodeState.REMOVED);
+        time.timePasses(GRACE);
+        handle.expectMessage(new ReplicaEnded(id(ECHO, r1)));
     }
 
     // Clients of a gateway may call any number of unknown names.
@@ -344,11 +366,18 @@ class ReplicaDirectoryActorTest {
         return handle.expectMessageClass(RoutesChanged.class).routes();
     }
 
+    private void reportTheEndOf(InternalActorRef replica) {
+        ((InternalActorRef) Adapter.toClassic(directory))
+                .sendSystemMessage(new DeathWatchNotification(replica, false, true));
+    }
+
     private void endsAfterGrace(TestProbe<ReplicaCommand> replica) {
         time.timePasses(GRACE.minus(MILLI));
         handle.expectNoMessage(Duration.ZERO);
-        time.timePasses(MILLI);
-        handle.expectMessage(new ReplicaEnded(id(ECHO, replica)));
+        handle.awaitAssert(() -> {
+            time.timePasses(GRACE); // again, since the directory first asks whether the replica runs
+            return handle.expectMessage(Duration.ofMillis(100), new ReplicaEnded(id(ECHO, replica)));
+        });
     }
 
     /** Reports the state of the node of all test replicas, and waits until the directory has processed it. */
