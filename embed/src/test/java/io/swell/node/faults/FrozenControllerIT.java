@@ -11,12 +11,14 @@ class FrozenControllerIT {
 
     /**
      * A stopped process still accepts connections, so only missing heartbeats show it. With these times, a node that continues and
-     * finds an old answer of one member downs the other member before it misses the first.
+     * finds an old answer of one member downs the other member before it misses the first. Members answer a removed
+     * node until they quarantine it, which would hide the difference between the two.
      */
     private static final String SETTINGS = FaultCluster.HEARTBEATS
             + """
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 10s
             akka.cluster.split-brain-resolver.stable-after = 3s
+            akka.cluster.quarantine-removed-node-after = 1ms
             """;
 
     @Test
