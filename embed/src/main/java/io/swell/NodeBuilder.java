@@ -7,10 +7,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.handle.CallInterceptor;
 import io.swell.node.Joining;
 import io.swell.node.NodeMain;
+import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
+import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
 import io.swell.service.running.ServiceFormat;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +68,9 @@ public final class NodeBuilder {
     private final List<CallInterceptor> callInterceptors = new ArrayList<>();
     private final List<RequestInterceptor> requestInterceptors = new ArrayList<>();
     private final List<ValueModule> modules = new ArrayList<>();
+    private final List<ExceptionPolicy> exceptionPolicies = new ArrayList<>();
+    private final List<Class<?>> checkedServices = new ArrayList<>();
+    private final List<Supplier<Optional<String>>> readinessChecks = new ArrayList<>();
     private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
@@ -166,6 +172,28 @@ public final class NodeBuilder {
         return this;
     }
 
+    /** Lets exceptions that services do not declare reach their callers. Callers and replicas need the same policies. */
+    public NodeBuilder exceptions(ExceptionPolicy policy) {
+        exceptionPolicies.add(Objects.requireNonNull(policy, "a policy must not be null"));
+        return this;
+    }
+
+    /** Makes {@link #start} check an interface as it checks those of its services, such as one for which the program needs a client later. */
+    public NodeBuilder checkService(Class<?> service) {
+        checkedServices.add(service);
+        return this;
+    }
+
+    /**
+     * Adds a condition to this node's readiness, which probes and {@link Swell#condition} report.
+     *
+     * @param whyNotReady returns the reason, or empty if the node is ready; called on any thread, and must not block
+     */
+    public NodeBuilder readiness(Supplier<Optional<String>> whyNotReady) {
+        readinessChecks.add(Objects.requireNonNull(whyNotReady, "a condition must not be null"));
+        return this;
+    }
+
     /** Lets the program's actor system end as one that Swell has made: with {@link Swell#close}, or if {@link #start} fails. */
     public NodeBuilder endSystemWithNode() {
         endsGivenSystem = true;
@@ -227,11 +255,15 @@ public final class NodeBuilder {
         modules.forEach(PayloadFormat.get(system)::register);
         Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
         handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
+        List<Class<?>> services = new ArrayList<>(checkedServices);
         for (RequestHandlerFactory factory : factories.values()) {
             if (factory instanceof ServiceHandlers<?> service) {
-                ServiceFormat.requireSendable(service.description(), system);
+                services.add(service.description().type());
             }
         }
+        ServiceFormat.requireServices(services, system);
+        readinessChecks.forEach(NodeHealth.get(system)::addCondition);
+        Interceptors.get(system).set(ExceptionPolicy.class, exceptionPolicies);
         Interceptors.get(system).set(CallInterceptor.class, callInterceptors);
         Interceptors.get(system).set(RequestInterceptor.class, requestInterceptors);
         Swell swell = Swell.start(system, registered -> {

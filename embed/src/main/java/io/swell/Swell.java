@@ -28,6 +28,7 @@ import io.swell.service.client.KnownServices;
 import io.swell.service.client.ServiceClient;
 import io.swell.service.running.ServiceFormat;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.json.PayloadJson;
@@ -39,6 +40,7 @@ import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -301,6 +303,16 @@ public final class Swell implements Extension, AutoCloseable {
     public NodeCondition condition() {
         NodeHealth health = NodeHealth.get(system);
         return new NodeCondition(health.whyNotAlive(), health.whyNotReady());
+    }
+
+    /** The deployments that this node's configuration declares, in order of name. Changes that were applied later are not included. */
+    public List<DeploymentConfig> configuredDeployments() {
+        return settings.deployments();
+    }
+
+    /** The node pools that this node's configuration declares, in order of name. */
+    public List<NodePoolConfig> configuredPools() {
+        return settings.nodePools();
     }
 
     /** Scales, pauses and resumes deployments in place of their policies. */

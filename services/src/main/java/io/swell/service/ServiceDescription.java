@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,18 +24,23 @@ import java.util.stream.Stream;
  *
  * @param <S> the interface
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class ServiceDescription<S> {
 
-    /** Interfaces that an object has for other reasons than to be called. */
-    private static final List<String> FOREIGN =
-            List.of("java.", "javax.", "jakarta.", "scala.", "kotlin.", "groovy.", "org.springframework.");
+    /** Interfaces that an object has for other reasons than to be called. Spring's sample applications are not the framework. */
+    private static final Pattern FOREIGN =
+            Pattern.compile("(javax?|jakarta|scala|kotlin|groovy|org\\.springframework(?!\\.samples\\.))\\.");
 
     private final Class<S> type;
     private final Map<String, ServiceMethod> methods = new TreeMap<>();
 
-    private ServiceDescription(Class<S> type) {
+    /** Leaves out the methods that have problems. */
+    private ServiceDescription(Class<S> type, List<String> problems) {
         this.type = type;
-        List<String> problems = new ArrayList<>();
+        if (!type.isInterface() || type.isSealed() || type.isAnnotation()) {
+            problems.add("it must be an interface that is not sealed");
+            return;
+        }
         Arrays.stream(type.getMethods())
                 .filter(ServiceDescription::isForCallers)
                 .collect(Collectors.groupingBy(Method::getName, TreeMap::new, Collectors.toList()))
@@ -41,9 +48,6 @@ public final class ServiceDescription<S> {
                 .forEach(sameName -> add(sameName, problems));
         if (methods.isEmpty() && problems.isEmpty()) {
             problems.add("it has no method");
-        }
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException(type.getName() + " cannot be a service: " + String.join("; ", problems));
         }
     }
 
@@ -53,24 +57,46 @@ public final class ServiceDescription<S> {
      * @throws IllegalArgumentException if it cannot be a service; names all problems
      */
     public static <S> ServiceDescription<S> of(Class<S> type) {
-        if (!type.isInterface() || type.isSealed() || type.isAnnotation()) {
-            throw new IllegalArgumentException(
-                    type.getName() + " cannot be a service: it must be an interface that is not sealed");
+        List<String> problems = new ArrayList<>();
+        ServiceDescription<S> description = new ServiceDescription<>(type, problems);
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(type.getName() + " cannot be a service: " + String.join("; ", problems));
         }
-        return new ServiceDescription<>(type);
+        return description;
     }
 
     /**
-     * Describes the interface that this class implements. Interfaces of Java, of Swell and of Spring do not count, nor do those without
-     * methods.
+     * The problems for which {@link #of} refuses an interface, and those that a further check finds in its other methods.
+     *
+     * @hidden
+     */
+    public static List<String> problemsOf(Class<?> type, Function<ServiceMethod, List<String>> check) {
+        List<String> problems = new ArrayList<>();
+        new ServiceDescription<>(type, problems).methods().forEach(method -> problems.addAll(check.apply(method)));
+        return problems.stream().distinct().toList();
+    }
+
+    /**
+     * Describes the {@linkplain #interfaceOf interface} that this class implements.
      *
      * @return empty if there is none
      * @throws IllegalArgumentException if there are several, or the interface cannot be a service
      */
     public static Optional<ServiceDescription<?>> ofImplementation(Class<?> implementation) {
+        return interfaceOf(implementation).map(ServiceDescription::of);
+    }
+
+    /**
+     * Finds the interface through which this class is called. Interfaces of Java, of Swell and of Spring do not count, nor do those
+     * without methods.
+     *
+     * @return empty if there is none
+     * @throws IllegalArgumentException if there are several
+     */
+    public static Optional<Class<?>> interfaceOf(Class<?> implementation) {
         List<Class<?>> all = Stream.<Class<?>>iterate(implementation, it -> it != null, Class::getSuperclass)
                 .flatMap(it -> Arrays.stream(it.getInterfaces()))
-                .filter(it -> FOREIGN.stream().noneMatch(it.getName()::startsWith))
+                .filter(it -> !FOREIGN.matcher(it.getName()).lookingAt())
                 .filter(it -> Arrays.stream(it.getMethods()).anyMatch(ServiceDescription::isForCallers))
                 .distinct()
                 .toList();
@@ -82,7 +108,7 @@ public final class ServiceDescription<S> {
                     + widest.stream().map(Class::getName).collect(Collectors.joining(" and "))
                     + "; a service has one interface, which may extend others");
         }
-        return widest.stream().findAny().map(ServiceDescription::of);
+        return widest.stream().findAny();
     }
 
     private static boolean isForCallers(Method method) {

@@ -12,9 +12,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.replica.host.ReplicaHostActor.Sealed;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * Whether this process must be restarted, and whether it is ready for its work. Neither depends on the controller:
@@ -30,6 +33,7 @@ public final class NodeHealth implements Extension {
     };
 
     private final ActorSystem<?> system;
+    private final List<Supplier<Optional<String>>> conditions = new CopyOnWriteArrayList<>();
     /** Name of a watched actor that has ended; empty for none. */
     private volatile String ended = "";
 
@@ -65,6 +69,11 @@ public final class NodeHealth implements Extension {
                 Props.empty());
     }
 
+    /** Adds a condition of the program, which returns why the node is not ready. */
+    public void addCondition(Supplier<Optional<String>> whyNotReady) {
+        conditions.add(whyNotReady);
+    }
+
     /** The process leaves: from now on its actors may end. */
     public void leaves() {
         leaving = true;
@@ -86,7 +95,9 @@ public final class NodeHealth implements Extension {
         if (sealed) {
             return Optional.of("this node is empty, and its pool removes it");
         }
-        return whyNotAlive().or(this::whyNotInCluster);
+        return whyNotAlive().or(this::whyNotInCluster).or(() -> conditions.stream()
+                .flatMap(condition -> condition.get().stream())
+                .findFirst());
     }
 
     private Optional<String> whyNotInCluster() {

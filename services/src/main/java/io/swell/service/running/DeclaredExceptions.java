@@ -1,5 +1,6 @@
 package io.swell.service.running;
 
+import io.swell.service.ExceptionPolicy;
 import io.swell.shared.codec.Conversion;
 import io.swell.shared.codec.Creators;
 import io.swell.shared.codec.Cures;
@@ -37,13 +38,15 @@ public final class DeclaredExceptions {
     /** In place of the name of a field, for the form of an exception that has a conversion. */
     private static final String FORM = "";
 
+    private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
     private final Map<Class<?>, DeclaredType> forms = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
     private final Map<Class<?>, Constructor<?>> constructors = new ConcurrentHashMap<>();
 
-    DeclaredExceptions(List<Class<?>> declared, PayloadFormat format) {
+    DeclaredExceptions(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
+        this.policies = policies;
         this.format = format;
         declared.stream().flatMap(DeclaredExceptions::withPermitted).forEach(type -> known.put(type.getName(), type));
         declared.stream()
@@ -95,13 +98,19 @@ public final class DeclaredExceptions {
         return new Threw(thrown, writesOwnMessage(type) ? givenMessage(failure) : failure.getMessage(), values);
     }
 
-    private Optional<Class<?>> nearestKnown(Thrown thrown) {
+    /** The class as which a client gets the exception: one that the method declares, or that a policy names. */
+    Optional<Class<?>> nearestKnown(Thrown thrown) {
         return thrown.classes().stream()
-                .filter(known::containsKey)
-                .<Class<?>>map(known::get)
+                .flatMap(name -> known.containsKey(name) ? Stream.of(known.get(name)) : rethrown(name, thrown))
                 .filter(type -> !Modifier.isAbstract(type.getModifiers())
                         || format.codecs().converts(type))
                 .findFirst();
+    }
+
+    private Stream<Class<?>> rethrown(String name, Thrown thrown) {
+        return policies.stream()
+                .<Class<?>>flatMap(policy -> policy.rethrown(name).stream())
+                .filter(type -> name.equals(thrown.classes().get(0)) || !ExceptionRules.TOO_GENERAL.contains(type));
     }
 
     private Optional<Conversion> conversionOf(Class<?> type) {

@@ -35,7 +35,7 @@ public final class ExceptionRules {
     }
 
     /** They would make every defect an answer. */
-    private static final Set<Class<?>> TOO_GENERAL =
+    static final Set<Class<?>> TOO_GENERAL =
             Set.of(Throwable.class, Exception.class, RuntimeException.class, Error.class);
 
     /** Second parts of package names that many organisations share, as in {@code io.github.name} and {@code uk.co.name}. */
@@ -93,8 +93,12 @@ public final class ExceptionRules {
         return problems;
     }
 
+    static boolean isStatusOfAnswer(int status) {
+        return status >= 400 && status <= 499;
+    }
+
     private static Optional<String> problemOf(Class<?> type, int status) {
-        return status >= 400 && status <= 499
+        return isStatusOfAnswer(status)
                 ? Optional.empty()
                 : Optional.of(
                         "the status of @Expected must be from 400 to 499, was " + status + " for " + type.getName());

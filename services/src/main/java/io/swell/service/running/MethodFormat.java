@@ -1,5 +1,6 @@
 package io.swell.service.running;
 
+import io.swell.service.ExceptionPolicy;
 import io.swell.service.Key;
 import io.swell.service.ServiceMethod;
 import io.swell.shared.input.Failures;
@@ -27,20 +28,22 @@ public final class MethodFormat {
     /** A failure is sent in an ordinary message. */
     private static final int LARGEST_FAILURE = 32 * 1_024;
 
+    private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
     private final ServiceMethod method;
     private final List<DeclaredType> parameters;
     private final DeclaredType result;
     private final DeclaredExceptions exceptions;
 
-    MethodFormat(ServiceMethod method, PayloadFormat format) {
+    MethodFormat(ServiceMethod method, List<ExceptionPolicy> policies, PayloadFormat format) {
+        this.policies = policies;
         this.format = format;
         this.method = method;
         this.parameters = method.parameters().stream()
                 .map(it -> format.declared(it.type(), nameOf(method, it)))
                 .toList();
         this.result = format.declared(method.resultType(), nameOfResult(method));
-        this.exceptions = new DeclaredExceptions(method.exceptions(), format);
+        this.exceptions = new DeclaredExceptions(method.exceptions(), policies, format);
         method.method().trySetAccessible(); // the interface need not be public
     }
 
@@ -123,16 +126,26 @@ public final class MethodFormat {
 
     OutgoingStream stream(Flow.Publisher<?> publisher) {
         return new OutgoingStream(
-                publisher,
-                result,
-                thrown -> method.exceptionRules().asAnswer(thrown.getClass()).isPresent()
-                        ? threw(thrown)
-                        : failed(thrown));
+                publisher, result, thrown -> asAnswer(thrown).isPresent() ? threw(thrown) : failed(thrown));
+    }
+
+    /** Empty if the exception is a failure. */
+    Optional<ExceptionRules.Answered> asAnswer(Throwable thrown) {
+        return method.exceptionRules().asAnswer(thrown.getClass()).or(() -> policies.stream()
+                .flatMapToInt(policy -> policy.statusOf(thrown).stream())
+                .filter(ExceptionRules::isStatusOfAnswer)
+                .mapToObj(status -> new ExceptionRules.Answered(thrown.getClass(), status, false))
+                .findFirst());
+    }
+
+    private Optional<Class<?>> arrivesAs(Throwable thrown) {
+        return method.exceptionRules()
+                .nearestDeclared(thrown.getClass())
+                .or(() -> exceptions.nearestKnown(Thrown.of(thrown)));
     }
 
     ServiceCall.Threw threw(Throwable thrown) {
-        return method.exceptionRules()
-                .nearestDeclared(thrown.getClass())
+        return arrivesAs(thrown)
                 .map(type -> exceptions.takeApart(thrown, type))
                 .orElseGet(() -> new ServiceCall.Threw(Thrown.of(thrown), Failures.message(thrown), Map.of()));
     }
@@ -140,7 +153,7 @@ public final class MethodFormat {
     /** An exception that is no answer. One that the method declares keeps its fields, if they can be sent. */
     Thrown failed(Throwable thrown) {
         Thrown plain = Thrown.of(thrown);
-        if (method.exceptionRules().nearestDeclared(thrown.getClass()).isEmpty()) {
+        if (arrivesAs(thrown).isEmpty()) {
             return plain;
         }
         try {

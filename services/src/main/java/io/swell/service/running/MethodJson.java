@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MethodJson implements ServiceHandler.Responses {
 
+    private final MethodFormat format;
     private final ServiceMethod method;
     private final List<Parameter> parameters;
     private final List<String> names;
@@ -38,6 +39,7 @@ final class MethodJson implements ServiceHandler.Responses {
     private final @Nullable JsonRouting routing;
 
     MethodJson(MethodFormat format, ActorSystem<?> system) {
+        this.format = format;
         this.method = format.method();
         this.parameters = method.parameters();
         this.names = parameters.stream().map(Parameter::name).toList();
@@ -102,7 +104,7 @@ final class MethodJson implements ServiceHandler.Responses {
 
     /** An answer whose fields cannot be written fails the stream. */
     private Object threwInStream(Throwable failure) {
-        Optional<ExceptionRules.Answered> answer = method.exceptionRules().asAnswer(failure.getClass());
+        Optional<ExceptionRules.Answered> answer = format.asAnswer(failure);
         try {
             return answer.isPresent() ? threw(failure, answer.get()) : Thrown.of(failure);
         } catch (NotSerializableException e) {

@@ -1,12 +1,15 @@
 package io.swell.service.running;
 
 import akka.actor.typed.ActorSystem;
+import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceMethod;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.trace.Interceptors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +25,26 @@ public final class ServiceFormat {
      * @throws IllegalArgumentException naming everything that cannot be sent
      */
     public ServiceFormat(ServiceDescription<?> description, ActorSystem<?> system) {
-        requireSendable(description, system);
+        requireServices(List.of(description.type()), system);
+        List<ExceptionPolicy> policies = Interceptors.get(system).of(ExceptionPolicy.class);
         for (ServiceMethod method : description.methods()) {
-            methods.put(method.name(), new MethodFormat(method, PayloadFormat.get(system)));
+            methods.put(method.name(), new MethodFormat(method, policies, PayloadFormat.get(system)));
         }
     }
 
-    /** Throws an {@link IllegalArgumentException} that names everything that cannot be sent. */
-    public static void requireSendable(ServiceDescription<?> description, ActorSystem<?> system) {
+    /** Throws an {@link IllegalArgumentException} that names everything that keeps these interfaces from being services. */
+    public static void requireServices(Collection<? extends Class<?>> services, ActorSystem<?> system) {
         PayloadFormat format = PayloadFormat.get(system);
-        List<String> problems = new ArrayList<>();
-        description.methods().forEach(method -> problems.addAll(MethodFormat.problemsOf(method, format)));
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException(
-                    description.type().getName() + " cannot be a service:\n  " + String.join("\n  ", problems));
+        List<String> refusals = new ArrayList<>();
+        for (Class<?> service : new LinkedHashSet<>(services)) {
+            List<String> problems =
+                    ServiceDescription.problemsOf(service, method -> MethodFormat.problemsOf(method, format));
+            if (!problems.isEmpty()) {
+                refusals.add(service.getName() + " cannot be a service:\n  " + String.join("\n  ", problems));
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", refusals));
         }
     }
 

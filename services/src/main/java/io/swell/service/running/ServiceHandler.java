@@ -232,8 +232,7 @@ final class ServiceHandler implements MethodHandler {
         }
 
         private void endWith(Throwable thrown) throws NotSerializableException {
-            Optional<ExceptionRules.Answered> answer =
-                    method.method().exceptionRules().asAnswer(thrown.getClass());
+            Optional<ExceptionRules.Answered> answer = method.asAnswer(thrown);
             if (answer.isPresent()) {
                 response.complete(responses.threw(thrown, answer.get()));
             } else {
