@@ -2,18 +2,24 @@ package io.swell.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A reader of the manual finds every page, and no dead link. */
+/** A reader of the manual finds every page and every configuration key, and no dead link. */
 class ManualTest {
 
     private static final Path ROOT = Path.of("..");
@@ -21,6 +27,20 @@ class ManualTest {
     private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/.-]+\\.md");
+    private static final Pattern KEY = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
+
+    /** Attributes of traces, a package and files, which look like keys. */
+    private static final Set<String> NO_KEYS = Set.of(
+            "swell.deployment",
+            "swell.job",
+            "swell.replica",
+            "swell.method",
+            "swell.request.id",
+            "management.view",
+            "deployment.js",
+            "tls.crt",
+            "tls.key");
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
@@ -52,6 +72,86 @@ class ManualTest {
                         .filter(page -> !page.equals(index))
                         .map(page -> "](" + page.getFileName() + ")")
                         .toList());
+    }
+
+    @Test
+    void theListOfKeysIsCurrent() throws IOException, InterruptedException {
+        Process generator = new ProcessBuilder("bash", "../.ci/keys", "--print")
+                .redirectErrorStream(true)
+                .start();
+        String generated = new String(generator.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(generator.waitFor()).as(generated).isZero();
+        assertThat(Files.readString(DOCS.resolve("configuration-keys.md")).equals(generated))
+                .as("docs/configuration-keys.md is current; .ci/keys writes it anew")
+                .isTrue();
+        assertThat(keys()).allMatch(key -> generated.contains(key.substring(key.lastIndexOf('.') + 1) + "`"));
+    }
+
+    /** Pages leave out the beginning of a path, as in {@code slo.wait}. */
+    @Test
+    void everyKeyOnAPageExists() throws IOException {
+        Set<String> known = keys();
+        Set<String> named = new TreeSet<>();
+        for (Path page : pages(DOCS)) {
+            KEY.matcher(prose(page)).results().forEach(key -> named.add(key.group(1)));
+        }
+        named.removeIf(
+                path -> known.stream().noneMatch(key -> key.endsWith("." + path.substring(0, path.indexOf('.')))));
+        named.removeIf(path -> NO_KEYS.contains(path) || path.matches("swell\\.(deployments|node-pools|budgets)\\..*"));
+
+        assertThat(named).hasSizeGreaterThan(10);
+        assertThat(named.stream().filter(path -> known.stream().noneMatch(key -> key.endsWith("." + path))))
+                .isEmpty();
+    }
+
+    /** Installed nodes, alerts and boards of version 0.3 send their readers to these pages. */
+    @Test
+    void thePagesThatVersion03NamesStillExist() {
+        String pages = "api autoscaling configuration existing-cluster http kubernetes metrics nodes operations pekko"
+                + " simulation spring tutorial workers";
+
+        assertThat(pages.split(" ")).allMatch(page -> Files.exists(DOCS.resolve(page + ".md")));
+    }
+
+    @Test
+    void everyPageThatAMessageOrCommentNamesExists() throws IOException {
+        Set<String> named = new TreeSet<>();
+        for (Path folder : sourceFolders()) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|conf|yaml|json|js)"))
+                        .filter(each -> !each.toString().contains("node_modules") && Files.isRegularFile(each))
+                        .toList()) {
+                    NAMED_PAGE.matcher(Files.readString(file)).results().forEach(page -> named.add(page.group()));
+                }
+            }
+        }
+
+        assertThat(named).hasSizeGreaterThan(10).allMatch(page -> Files.exists(ROOT.resolve(page)));
+    }
+
+    private static List<Path> sourceFolders() throws IOException {
+        try (Stream<Path> core = Files.list(ROOT);
+                Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
+            Stream<Path> modules = Stream.concat(core, integrations);
+            return Stream.concat(modules.map(module -> module.resolve("src/main")), Stream.of(ROOT.resolve("deploy")))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+    }
+
+    /** The paths of all keys and sections, each with a dot in front. */
+    private static Set<String> keys() {
+        Set<String> keys = new TreeSet<>();
+        collect(".swell", ConfigFactory.defaultReference().getObject("swell"), keys);
+        return keys;
+    }
+
+    private static void collect(String path, ConfigValue value, Set<String> keys) {
+        keys.add(path);
+        if (value instanceof ConfigObject section) {
+            section.forEach((key, inner) -> collect(path + "." + key, inner, keys));
+        }
     }
 
     /** As GitHub derives them from headings. */
