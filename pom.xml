@@ -62,6 +62,8 @@
     <reactor.version>3.7.19</reactor.version>
     <guava.version>33.7.2-jre</guava.version>
     <protobuf.version>4.32.1</protobuf.version>
+    <kotlin.version>2.2.21</kotlin.version>
+    <lombok.version>1.18.48</lombok.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -148,6 +150,26 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-compiler-embeddable</artifactId>
+        <version>${kotlin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>${kotlin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-reflect</artifactId>
+        <version>${kotlin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.projectlombok</groupId>
+        <artifactId>lombok</artifactId>
+        <version>${lombok.version}</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>
