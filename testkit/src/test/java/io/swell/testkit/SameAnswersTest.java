@@ -4,24 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
+import io.swell.Swell;
 import io.swell.handle.RequestFailure;
+import io.swell.testsupport.CompiledSamples;
+import io.swell.testsupport.ForkedJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.util.LinkedCaseInsensitiveMap;
 
-/** A test with one node sees what callers on another node see, and production reports the difference. */
+/** A test with one node sees what callers in another process see, and production reports the difference. */
 class SameAnswersTest {
 
     static class Note {
@@ -62,12 +78,31 @@ class SameAnswersTest {
         }
     }
 
+    static final class Conflict extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        Conflict() {
+            super("taken", "23505", 7);
+        }
+
+        @Override
+        public String getMessage() {
+            return "conflict: " + super.getMessage();
+        }
+    }
+
     interface Shop {
         List<Note> save(Note note);
 
         SortedSet<String> byLength();
 
         void fail(int kind) throws Declined, Unprintable, IOException, UncheckedIOException;
+
+        void insert() throws Conflict;
+
+        List<Map<String, Object>> rows();
+
+        Stream<Set<String>> pages();
     }
 
     static final class NumberingShop implements Shop {
@@ -83,6 +118,25 @@ class SameAnswersTest {
         }
 
         @Override
+        public void insert() throws Conflict {
+            throw new Conflict();
+        }
+
+        /** As JdbcTemplate returns them. */
+        @Override
+        public List<Map<String, Object>> rows() {
+            Map<String, Object> row = new LinkedCaseInsensitiveMap<>();
+            row.put("NAME", "tea");
+            row.put("ID", 1L);
+            return List.of(row);
+        }
+
+        @Override
+        public Stream<Set<String>> pages() {
+            return Stream.of(Set.of("first"), byLength());
+        }
+
+        @Override
         public void fail(int kind) throws Declined, Unprintable, IOException {
             switch (kind) {
                 case 0 -> throw new Expired();
@@ -93,47 +147,151 @@ class SameAnswersTest {
         }
     }
 
-    private static final Config CONFIG =
-            ConfigFactory.parseString("swell.deployments.shop.autoscaling { min-replicas = 1, max-replicas = 1 }");
+    /** Where the replicas run. */
+    enum Nodes {
+        ONE,
+        TWO_IN_ONE_PROCESS,
+        TWO_PROCESSES
+    }
 
-    private static void shop(NodeBuilder node) {
+    private static final Duration LONG = Duration.ofMinutes(3);
+
+    private static final Config CONFIG = ConfigFactory.parseString(
+            """
+            swell.deployment-defaults.replicas = 1
+            swell.deployments { shop {}, kotlin {}, lombok {} }
+            swell.handle.request-timeout = 2m
+            """);
+
+    private static final String CALLER =
+            """
+            include "swell-node.conf"
+            akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+            akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
+            akka.cluster { roles = [handle], seed-nodes = ["%s"], failure-detector.acceptable-heartbeat-pause = 1h }
+            swell { management.enabled = false, handle.request-timeout = 2m }
+            """;
+
+    private static final Map<Nodes, Swell> CALLERS = new EnumMap<>(Nodes.class);
+    private static final Deque<AutoCloseable> STARTED = new ArrayDeque<>();
+
+    private static SampleService sample(String name) {
+        return CompiledSamples.of("languages").create("samples." + name, SampleService.class);
+    }
+
+    private static void javaShop(NodeBuilder node) {
         node.values(types -> types.accept(Memo.class)).service("shop", Shop.class, replica -> new NumberingShop());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oneNodeAndTwoGiveTheSameAnswers(boolean hasTwo) {
-        try (SwellTestKit kit = hasTwo
-                ? SwellTestKit.startTwoNodes(CONFIG, SameAnswersTest::shop)
-                : SwellTestKit.start(CONFIG, SameAnswersTest::shop)) {
-            Shop shop = kit.client("shop", Shop.class);
-            Note note = new Note();
+    private static void shop(NodeBuilder node) {
+        javaShop(node);
+        sample("KotlinShop").register(node);
+        sample("LombokShop").register(node);
+    }
 
-            List<Note> saved = shop.save(note);
-
-            assertThat(note.id).isZero();
-            assertThat(saved.get(0).id).isEqualTo(7);
-            assertThat(saved.get(1)).isInstanceOf(Memo.class);
-            assertThatThrownBy(shop::byLength).hasMessageContaining("Shop.byLength: result is sorted by a lambda");
-            assertThatThrownBy(() -> shop.fail(0)).isInstanceOf(Declined.class).hasMessage("declined: expired");
-            assertThatThrownBy(() -> shop.fail(1))
-                    .isInstanceOf(RequestFailure.class)
-                    .hasMessageContaining("lost");
-            assertThatThrownBy(() -> shop.fail(2))
-                    .isInstanceOf(NoSuchFileException.class)
-                    .hasMessage("a.txt");
-            assertThatThrownBy(() -> shop.fail(3))
-                    .isInstanceOf(UncheckedIOException.class)
-                    .hasMessage("no disk")
-                    .hasRootCauseMessage("full");
+    /** The process of the replicas. It ends with its standard input. */
+    static final class OtherProcess {
+        public static void main(String[] arguments) throws IOException {
+            System.out.println("address="
+                    + SwellTestKit.start(CONFIG, SameAnswersTest::shop).system().address());
+            System.in.readAllBytes();
+            Runtime.getRuntime().halt(0);
         }
+    }
+
+    private static Swell caller(Nodes nodes) {
+        return CALLERS.computeIfAbsent(nodes, it -> {
+            if (it == Nodes.TWO_PROCESSES) {
+                return callerOfOtherProcess();
+            }
+            SwellTestKit kit = it == Nodes.ONE
+                    ? SwellTestKit.start(CONFIG, SameAnswersTest::shop)
+                    : SwellTestKit.startTwoNodes(CONFIG, SameAnswersTest::shop);
+            STARTED.push(kit);
+            return kit.swell();
+        });
+    }
+
+    private static Swell callerOfOtherProcess() {
+        ForkedJvm other = ForkedJvm.of(OtherProcess.class).start("replicas");
+        STARTED.push(other);
+        String address = other.awaitLine("address=", LONG).split("=", 2)[1];
+        Config config = ConfigFactory.load(ConfigFactory.parseString(CALLER.formatted(address)));
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "swell-test", config);
+        STARTED.push(() -> {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().get(LONG.toSeconds(), TimeUnit.SECONDS);
+        });
+        return Swell.node(system).values(types -> types.accept(Memo.class)).start();
+    }
+
+    @BeforeAll
+    static void compileSamples() {
+        CompiledSamples.of("languages");
+    }
+
+    @AfterAll
+    static void stopNodes() throws Exception {
+        while (!STARTED.isEmpty()) {
+            STARTED.pop().close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void javaValuesArriveWholeOrAreRefused(Nodes nodes) {
+        Shop shop = caller(nodes).client("shop", Shop.class);
+        Note note = new Note();
+
+        List<Note> saved = shop.save(note);
+
+        assertThat(note.id).isZero();
+        assertThat(saved.get(0).id).isEqualTo(7);
+        assertThat(saved.get(1)).isInstanceOf(Memo.class);
+        assertThat(shop.rows()).hasToString("[{NAME=tea, ID=1}]");
+        assertThat(shop.rows().get(0).get("id")).isEqualTo(1L);
+        assertThatThrownBy(shop::byLength).hasMessageContaining("Shop.byLength: result is sorted by a lambda");
+        assertThatThrownBy(() -> shop.pages().forEach(page -> {}))
+                .hasMessageContaining("Shop.pages: result is sorted by a lambda");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void exceptionsKeepTheirMessagesAndFields(Nodes nodes) {
+        Shop shop = caller(nodes).client("shop", Shop.class);
+
+        assertThatThrownBy(() -> shop.fail(0)).isInstanceOf(Declined.class).hasMessage("declined: expired");
+        assertThatThrownBy(() -> shop.fail(1))
+                .isInstanceOf(RequestFailure.class)
+                .hasMessageContaining("lost");
+        assertThatThrownBy(() -> shop.fail(2))
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessage("a.txt");
+        assertThatThrownBy(() -> shop.fail(3))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessage("no disk")
+                .hasRootCauseMessage("full");
+        assertThatThrownBy(shop::insert).hasMessage("conflict: taken").isInstanceOfSatisfying(Conflict.class, it -> {
+            assertThat(it.getSQLState()).isEqualTo("23505");
+            assertThat(it.getErrorCode()).isEqualTo(7);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void kotlinValuesArriveWholeOrAreRefused(Nodes nodes) throws Exception {
+        sample("KotlinShop").assertAnswers(caller(nodes));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void lombokValuesArriveWhole(Nodes nodes) throws Exception {
+        sample("LombokShop").assertAnswers(caller(nodes));
     }
 
     @Test
     void withoutCopiesTheCallWorksAndTheStatusNamesTheChangedArgument() {
-        Config production =
-                ConfigFactory.parseString("swell.values.copy-local = false").withFallback(CONFIG);
-        try (SwellTestKit kit = SwellTestKit.start(production, SameAnswersTest::shop)) {
+        try (SwellTestKit kit = asInProduction()) {
             Shop shop = kit.client("shop", Shop.class);
             Note harmless = new Note();
             harmless.id = 7;
@@ -143,15 +301,33 @@ class SameAnswersTest {
             shop.save(note);
 
             assertThat(note.id).isEqualTo(7);
-            assertThat(shop.byLength()).isEmpty();
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(kit.swell()
-                            .status(Duration.ofSeconds(30))
-                            .toCompletableFuture()
-                            .get()
-                            .deployments()
-                            .get(0)
-                            .reason())
-                    .contains("a call works only within one process: Shop.save: note changes during the call"));
+            awaitFinding(kit, "Shop.save: note changes during the call");
         }
+    }
+
+    @Test
+    void withoutCopiesTheStreamWorksAndTheStatusNamesItsElement() {
+        try (SwellTestKit kit = asInProduction()) {
+            assertThat(kit.client("shop", Shop.class).pages()).hasSize(2);
+
+            awaitFinding(kit, "Shop.pages: result is sorted by a lambda");
+        }
+    }
+
+    private static SwellTestKit asInProduction() {
+        return SwellTestKit.start(
+                ConfigFactory.parseString("swell { values.copy-local = false, deployments.shop.replicas = 1 }"),
+                SameAnswersTest::javaShop);
+    }
+
+    private static void awaitFinding(SwellTestKit kit, String finding) {
+        await().atMost(LONG).untilAsserted(() -> assertThat(kit.swell()
+                        .status(Duration.ofSeconds(30))
+                        .toCompletableFuture()
+                        .get()
+                        .deployments()
+                        .get(0)
+                        .reason())
+                .contains("a call works only within one process: " + finding));
     }
 }

@@ -1,19 +1,22 @@
 package io.swell.cli.doctor;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.Module;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.typesafe.config.Config;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.codec.KnownClasses;
+import io.swell.shared.codec.ValueCodecs;
 import io.swell.shared.config.DeploymentConfig;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
 /**
- * Finds request and response classes of configured handlers that no receiver can create. Whether a value can be sent also
- * depends on its content, which only the first call shows.
+ * Asks the codecs which request and response types of configured handlers cannot be sent. Whether a value can be sent also depends on
+ * its content, which only calls show.
  */
 public final class MessageClasses {
 
@@ -21,58 +24,65 @@ public final class MessageClasses {
 
     /** Skips classes that the loader lacks, and those that the configuration binds to a serializer. */
     public static List<String> findings(List<DeploymentConfig> deployments, Config config, ClassLoader loader) {
+        List<Class<?>> handlers = deployments.stream()
+                .map(deployment -> deployment.handler().strip())
+                .distinct()
+                .flatMap(handler -> load(handler, loader).stream())
+                .toList();
+        if (handlers.isEmpty()) {
+            return List.of();
+        }
         List<Class<?>> bound = config.getObject("akka.actor.serialization-bindings").entrySet().stream()
                 .filter(binding -> !"java".equals(binding.getValue().unwrapped())) // Java serialization is off
                 .flatMap(binding -> load(binding.getKey(), loader).stream())
                 .toList();
-        return deployments.stream()
-                .map(deployment -> deployment.handler().strip())
-                .distinct()
-                .flatMap(handler -> load(handler, loader).stream())
-                .flatMap(handler -> findings(handler, bound).stream())
-                .distinct()
-                .toList();
+        try {
+            ValueCodecs codecs = codecs(config, loader);
+            return handlers.stream()
+                    .flatMap(handler -> findings(handler, bound, codecs).stream())
+                    .distinct()
+                    .toList();
+        } catch (ServiceConfigurationError | LinkageError e) {
+            return List.of(
+                    "a ValueModule cannot be loaded (" + e + "): correct META-INF/services, or add the missing jar");
+        }
     }
 
-    private static List<String> findings(Class<?> handler, List<Class<?>> bound) {
+    /** Those of a node, without starting its actor system. */
+    private static ValueCodecs codecs(Config config, ClassLoader loader) {
+        ObjectMapper mapper = new ObjectMapper();
+        config.getStringList("akka.serialization.jackson.jackson-modules").stream()
+                .flatMap(name -> load(name, loader).flatMap(MessageClasses::module).stream())
+                .forEach(mapper::registerModule);
+        ValueCodecs codecs = new ValueCodecs(mapper, new KnownClasses(mapper.getTypeFactory()));
+        codecs.registerModulesOf(loader);
+        return codecs;
+    }
+
+    /** Akka too goes on without a module that it cannot create. */
+    private static Optional<Module> module(Class<?> type) {
+        try {
+            return Optional.of((Module) type.getConstructor().newInstance());
+        } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<String> findings(Class<?> handler, List<Class<?>> bound, ValueCodecs codecs) {
         TypeFactory types = TypeFactory.defaultInstance();
         try {
-            return Stream.of(types.findTypeParameters(types.constructType(handler), RequestHandler.class))
-                    .map(JavaType::getRawClass)
-                    .filter(type -> isPlain(type) && bound.stream().noneMatch(it -> it.isAssignableFrom(type)))
-                    .flatMap(type -> problem(type).map(it -> type.getName() + " cannot be sent, since " + it).stream())
+            JavaType[] messages = types.findTypeParameters(types.constructType(handler), RequestHandler.class);
+            return Stream.iterate(0, i -> i < messages.length, i -> i + 1)
+                    .filter(i -> bound.stream().noneMatch(messages[i]::isTypeOrSubTypeOf))
+                    .flatMap(i -> codecs
+                            .of(messages[i])
+                            .problemsOfClasses(handler.getSimpleName() + (i == 0 ? ": request" : ": response"))
+                            .stream())
                     .toList();
         } catch (TypeNotPresentException | LinkageError e) {
             return List.of(
                     "the messages of " + handler.getName() + " cannot be loaded (" + e + "): add the missing jar");
         }
-    }
-
-    /** Whether it is a class of the application without annotations, which may tell Jackson how to create it. */
-    private static boolean isPlain(Class<?> type) {
-        return !type.getModule().isNamed()
-                && !Modifier.isAbstract(type.getModifiers())
-                && !Iterable.class.isAssignableFrom(type)
-                && type.getAnnotations().length == 0
-                && Stream.concat(Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
-                        .allMatch(member -> member.getAnnotations().length == 0);
-    }
-
-    private static Optional<String> problem(Class<?> type) {
-        if (type.isMemberClass() && !Modifier.isStatic(type.getModifiers())) {
-            return Optional.of("it is an inner class: make it static");
-        }
-        boolean needsConstructor =
-                Stream.of(type.getDeclaredFields()).anyMatch(field -> Modifier.isTransient(field.getModifiers()));
-        return needsConstructor && Stream.of(type.getDeclaredConstructors()).noneMatch(MessageClasses::isCallable)
-                ? Optional.of("it has transient fields and no constructor that a receiver can call: add one without"
-                        + " parameters, or compile it with javac -parameters")
-                : Optional.empty();
-    }
-
-    private static boolean isCallable(Constructor<?> constructor) {
-        return Stream.of(constructor.getParameters())
-                .allMatch(it -> it.isNamePresent() || it.getAnnotations().length > 0);
     }
 
     private static Optional<Class<?>> load(String name, ClassLoader loader) {

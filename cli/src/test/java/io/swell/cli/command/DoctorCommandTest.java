@@ -2,6 +2,7 @@ package io.swell.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorRef;
 import io.swell.cli.CommandRun;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
@@ -11,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +33,18 @@ class DoctorCommandTest {
         @Override
         public CompletionStage<String> handle(Order order, RequestContext request) {
             return CompletableFuture.completedFuture("paid");
+        }
+    }
+
+    /** The program may accept its classes when it runs. */
+    interface Question {}
+
+    record Report(Instant at, ActorRef<String> owner, List<Thread> workers) {}
+
+    public static final class Audit implements RequestHandler<Question, Report> {
+        @Override
+        public CompletionStage<Report> handle(Question question, RequestContext request) {
+            return new CompletableFuture<>();
         }
     }
 
@@ -135,7 +149,14 @@ class DoctorCommandTest {
         String binding = "akka.actor.serialization-bindings { \"" + Order.class.getName() + "\" = custom }";
 
         assertThat(findings(file(handler)))
-                .containsExactly(Order.class.getName() + " cannot be sent, since it is an inner class: make it static");
+                .singleElement()
+                .asString()
+                .startsWith("Checkout: request is a " + Order.class.getName()
+                        + ", which cannot be sent: it is an inner class");
+        assertThat(findings(file(handler.replace("Checkout", "Audit"))))
+                .singleElement()
+                .asString()
+                .startsWith("Audit: response.workers[] is a java.lang.Thread, which cannot be sent");
         assertThat(CommandRun.of("doctor", file(handler + binding)).output()).startsWith("no findings");
     }
 

@@ -4,6 +4,7 @@ import io.swell.service.ExceptionPolicy;
 import io.swell.shared.codec.Conversion;
 import io.swell.shared.codec.Creators;
 import io.swell.shared.codec.Cures;
+import io.swell.shared.codec.JdkExceptions;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.payload.DeclaredType;
@@ -38,8 +39,12 @@ public final class DeclaredExceptions {
     /** In place of the name of a field, for the form of an exception that has a conversion. */
     private static final String FORM = "";
 
+    /** The same for what a subclass of {@code SQLException} or the like has inherited. */
+    private static final String INHERITED = "(super)";
+
     private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
+    private final DeclaredType inherited;
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
     private final Map<Class<?>, DeclaredType> forms = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
@@ -48,6 +53,7 @@ public final class DeclaredExceptions {
     DeclaredExceptions(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
         this.policies = policies;
         this.format = format;
+        this.inherited = format.declared(JdkExceptions.Arguments.class, "an exception");
         declared.stream().flatMap(DeclaredExceptions::withPermitted).forEach(type -> known.put(type.getName(), type));
         declared.stream()
                 .flatMap(type -> format.codecs().classes().subclassesOf(type).stream())
@@ -94,6 +100,8 @@ public final class DeclaredExceptions {
         } else {
             typedFields(type)
                     .forEach((field, itsType) -> values.putIfAbsent(field.getName(), itsType.of(read(field, failure))));
+            JdkExceptions.baseOf(type)
+                    .ifPresent(base -> values.put(INHERITED, inherited.of(base.argumentsOf(failure))));
         }
         return new Threw(thrown, writesOwnMessage(type) ? givenMessage(failure) : failure.getMessage(), values);
     }
@@ -200,9 +208,7 @@ public final class DeclaredExceptions {
 
     private Throwable withFields(Class<?> type, @Nullable String message, Threw threw)
             throws ReflectiveOperationException, NotSerializableException {
-        Throwable failure = (Throwable) constructors
-                .computeIfAbsent(type, DeclaredExceptions::constructorOf)
-                .newInstance(message);
+        Throwable failure = withoutFields(type, message, threw.fields().get(INHERITED));
         for (Map.Entry<Field, DeclaredType> field : typedFields(type).entrySet()) {
             TypedValue value = threw.fields().get(field.getKey().getName());
             if (value != null) {
@@ -210,6 +216,17 @@ public final class DeclaredExceptions {
             }
         }
         return failure;
+    }
+
+    private Throwable withoutFields(Class<?> type, @Nullable String message, @Nullable TypedValue arguments)
+            throws ReflectiveOperationException, NotSerializableException {
+        Optional<JdkExceptions.Base> base = JdkExceptions.baseOf(type);
+        if (base.isPresent() && arguments != null && arguments.as(inherited) instanceof JdkExceptions.Arguments given) {
+            return base.get().create(type, message, given);
+        }
+        return (Throwable) constructors
+                .computeIfAbsent(type, DeclaredExceptions::constructorOf)
+                .newInstance(message);
     }
 
     private static boolean hasMessage(Throwable failure, Optional<String> original) {

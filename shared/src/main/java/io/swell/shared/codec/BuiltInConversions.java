@@ -99,6 +99,9 @@ final class BuiltInConversions {
         if (isPresent("com.google.common.collect.ImmutableList")) {
             GuavaConversions.register(types);
         }
+        if (isPresent(SpringConversions.ROW)) {
+            SpringConversions.register(types);
+        }
         if (HAS_PROTOBUF) {
             ProtobufConversions.register(types);
         }

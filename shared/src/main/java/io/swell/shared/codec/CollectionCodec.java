@@ -2,22 +2,16 @@ package io.swell.shared.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
-import io.swell.shared.codec.CollectionKind.Setting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** For the JDK's collections and maps: an array of the setting, if the class has one, and the elements or each key and value. */
@@ -37,11 +31,9 @@ final class CollectionCodec implements Codec {
         this.kind = kind;
         this.keys = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(0));
         this.values = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(1));
-        this.setting = switch (kind.setting()) {
-            case COMPARATOR -> codecs.of(codecs.types().constructType(Comparator.class));
-            case CAPACITY -> codecs.of(codecs.types().constructType(int.class));
-            case CONSTANT, NONE -> keys;
-        };
+        this.setting = kind.setting() == CollectionSetting.CONSTANT
+                ? keys
+                : codecs.of(kind.setting().type());
     }
 
     CollectionKind kind() {
@@ -55,18 +47,24 @@ final class CollectionCodec implements Codec {
 
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
+        if (value.getClass() != kind.type()) {
+            HibernateProxies.requireLoaded(value);
+        }
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
         out.cbor().writeStartArray();
-        if (kind.setting() != Setting.NONE) {
-            writeSetting(value, out);
+        Object given = settingOf(value);
+        if (kind.setting() != CollectionSetting.NONE) {
+            writeSetting(given, out);
+        }
+        if (value.getClass() != kind.type() || kind.setting() == CollectionSetting.COMPARATOR_BEHIND) {
+            requireSameLookUp(value, given);
         }
         writeEntries(value, out);
         out.cbor().writeEndArray();
         out.leave();
     }
 
-    private void writeSetting(Object collection, ValueWriter out) {
-        Object given = settingOf(collection);
+    private void writeSetting(@Nullable Object given, ValueWriter out) {
         if (given instanceof Comparator && given.getClass().isHidden()) {
             throw new ValueRefusal(
                     "is sorted by a lambda, which another process cannot find; use the natural order or its reverse,"
@@ -75,29 +73,24 @@ final class CollectionCodec implements Codec {
         try {
             setting.write(given, out);
         } catch (ValueRefusal e) {
-            throw e.in(kind.setting() == Setting.COMPARATOR ? ".comparator" : "");
+            throw e.in(given instanceof Comparator ? ".comparator" : "");
+        }
+    }
+
+    /** For a view, or a collection of another class, whose elements arrive in a hash table. */
+    private void requireSameLookUp(Object collection, @Nullable Object given) {
+        if ((collection instanceof Map || collection instanceof Set)
+                && kind.setting() != CollectionSetting.COMPARATOR
+                && !(given instanceof Comparator)) {
+            OtherCollections.requireExactKeys(collection);
         }
     }
 
     @Nullable
     Object settingOf(Object collection) {
-        if (kind.setting() == Setting.CONSTANT) {
-            return anyConstant(collection);
-        } else if (collection instanceof BlockingQueue<?> queue) {
-            return (int) Math.min(Integer.MAX_VALUE, (long) queue.size() + queue.remainingCapacity());
-        } else if (collection instanceof SortedMap<?, ?> map) {
-            return map.comparator();
-        } else if (collection instanceof SortedSet<?> set) {
-            return set.comparator();
-        }
-        return collection instanceof PriorityQueue<?> queue ? queue.comparator() : null;
-    }
-
-    private Object anyConstant(Object collection) {
-        Collection<?> some =
-                collection instanceof EnumSet<?> set && set.isEmpty() ? EnumSet.complementOf(set) : keysOf(collection);
-        if (!some.isEmpty()) {
-            return some.iterator().next();
+        Object given = kind.setting().of(collection);
+        if (given != null || kind.setting() != CollectionSetting.CONSTANT) {
+            return given;
         }
         Object[] declared = keys.boxed().getEnumConstants();
         if (declared == null || declared.length == 0) {
@@ -128,7 +121,7 @@ final class CollectionCodec implements Codec {
     @Override
     public Object read(ValueReader in) throws IOException {
         in.expect(JsonToken.START_ARRAY, kind.type());
-        Object given = kind.setting() == Setting.NONE ? null : in.next(setting);
+        Object given = kind.setting() == CollectionSetting.NONE ? null : in.next(setting);
         Entries entries = readEntries(in);
         CollectionKind inOrder = kind.inOrder();
         if (entries.areIncomplete) {

@@ -1,10 +1,9 @@
 package io.swell.shared.codec;
 
-import java.lang.reflect.Modifier;
+import java.lang.reflect.Constructor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,15 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Properties;
-import java.util.Queue;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.Vector;
 import java.util.WeakHashMap;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -39,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,25 +55,10 @@ import org.jspecify.annotations.Nullable;
 record CollectionKind(
         String name,
         Class<?> type,
-        Setting setting,
+        CollectionSetting setting,
         BiFunction<@Nullable Object, List<@Nullable Object>, Object> empty,
         Function<Object, Object> finish,
         @Nullable CollectionKind inOrder) {
-
-    /** What a collection has beside its elements. */
-    enum Setting {
-        NONE,
-        COMPARATOR,
-        /** Any constant of the enum, which gives its class. */
-        CONSTANT,
-        CAPACITY
-    }
-
-    /** Libraries whose collections, if they are not public, are only ways to keep or view elements. */
-    private static final List<String> WITH_VIEWS = List.of("com.google.", "scala.", "akka.");
-
-    /** The same, but their classes are public in byte code. */
-    private static final List<String> WITH_PUBLIC_VIEWS = List.of("kotlin.", "org.hibernate.", "com.google.protobuf.");
 
     /** Limits the search for the size of a hash table. */
     private static final int SPARSEST = 64;
@@ -97,23 +80,49 @@ record CollectionKind(
                         ConcurrentHashMap::newKeySet,
                         IdentityHashMap::new,
                         WeakHashMap::new,
-                        Hashtable::new,
-                        Properties::new)
+                        Hashtable::new)
                 .forEach(CollectionKind::plain);
         CollectionKind list = ALL.get(ArrayList.class);
         CollectionKind set = plain(LinkedHashSet::new);
-        CollectionKind map = plain(LinkedHashMap::new);
+        CollectionKind map = add(
+                LinkedHashMap.class,
+                CollectionSetting.ACCESS_ORDER,
+                (byAccess, keys) -> new LinkedHashMap<>(16, 0.75f, byAccess != null),
+                null);
+        add(
+                Properties.class,
+                CollectionSetting.DEFAULTS,
+                (defaults, keys) -> new Properties((Properties) defaults),
+                null);
+        CollectionKind ordered =
+                new CollectionKind("", LinkedHashMap.class, CollectionSetting.NONE, map.empty, it -> it, null);
+        CollectionKind behindSet = behindView(LinkedHashSet::new, TreeSet::new);
+        CollectionKind behindMap = behindView(LinkedHashMap::new, TreeMap::new);
         CollectionKind sortedSet = sorted(TreeSet::new);
         CollectionKind sortedMap = sorted(TreeMap::new);
         sorted(ConcurrentSkipListSet::new);
         sorted(ConcurrentSkipListMap::new);
         sorted(PriorityQueue::new);
-        add(HashSet.class, Setting.NONE, (none, keys) -> new HashSet<>(tableFor(keys)), set);
-        add(HashMap.class, Setting.NONE, (none, keys) -> new HashMap<>(tableFor(keys)), map);
-        add(EnumSet.class, Setting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, false), null);
-        add(EnumMap.class, Setting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, true), null);
-        add(LinkedBlockingQueue.class, Setting.CAPACITY, (most, all) -> new LinkedBlockingQueue<>(number(most)), null);
-        add(LinkedBlockingDeque.class, Setting.CAPACITY, (most, all) -> new LinkedBlockingDeque<>(number(most)), null);
+        sorted(order -> new PriorityBlockingQueue<>(1, order));
+        add(
+                ArrayBlockingQueue.class,
+                CollectionSetting.CAPACITY,
+                (most, all) -> new ArrayBlockingQueue<>(number(most)),
+                null);
+        add(HashSet.class, CollectionSetting.NONE, (none, keys) -> new HashSet<>(tableFor(keys)), set);
+        add(HashMap.class, CollectionSetting.NONE, (none, keys) -> new HashMap<>(tableFor(keys)), map);
+        add(EnumSet.class, CollectionSetting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, false), null);
+        add(EnumMap.class, CollectionSetting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, true), null);
+        add(
+                LinkedBlockingQueue.class,
+                CollectionSetting.CAPACITY,
+                (most, all) -> new LinkedBlockingQueue<>(number(most)),
+                null);
+        add(
+                LinkedBlockingDeque.class,
+                CollectionSetting.CAPACITY,
+                (most, all) -> new LinkedBlockingDeque<>(number(most)),
+                null);
 
         from(list, "unmodifiableList", (List<?> it) -> Collections.unmodifiableList(it), 0, null);
         from(
@@ -130,8 +139,9 @@ record CollectionKind(
         from(list, "List12", (List<?> it) -> List.copyOf(it), 1, null);
         from(list, "ListN", (List<?> it) -> it.stream().toList(), 0, null);
 
-        CollectionKind fixedSet = from(set, "unmodifiableSet", (Set<?> it) -> Collections.unmodifiableSet(it), 0, null);
-        from(set, "synchronizedSet", (Set<?> it) -> Collections.synchronizedSet(it), 0, null);
+        CollectionKind fixedSet =
+                from(behindSet, "unmodifiableSet", (Set<?> it) -> Collections.unmodifiableSet(it), 0, null);
+        from(behindSet, "synchronizedSet", (Set<?> it) -> Collections.synchronizedSet(it), 0, null);
         from(set, "emptySet", it -> Collections.emptySet(), 0, null);
         from(
                 set,
@@ -150,12 +160,12 @@ record CollectionKind(
                 null);
 
         CollectionKind fixedMap =
-                from(map, "unmodifiableMap", (Map<?, ?> it) -> Collections.unmodifiableMap(it), 0, null);
-        from(map, "synchronizedMap", (Map<?, ?> it) -> Collections.synchronizedMap(it), 0, null);
-        from(map, "emptyMap", it -> Collections.emptyMap(), 0, null);
-        from(map, "singletonMap", CollectionKind::singletonMap, 1, fixedMap);
-        from(map, "Map1", (Map<?, ?> it) -> Map.copyOf(it), 1, fixedMap);
-        from(map, "MapN", (Map<?, ?> it) -> Map.copyOf(it), 0, fixedMap);
+                from(behindMap, "unmodifiableMap", (Map<?, ?> it) -> Collections.unmodifiableMap(it), 0, null);
+        from(behindMap, "synchronizedMap", (Map<?, ?> it) -> Collections.synchronizedMap(it), 0, null);
+        from(ordered, "emptyMap", it -> Collections.emptyMap(), 0, null);
+        from(ordered, "singletonMap", CollectionKind::singletonMap, 1, fixedMap);
+        from(ordered, "Map1", (Map<?, ?> it) -> Map.copyOf(it), 1, fixedMap);
+        from(ordered, "MapN", (Map<?, ?> it) -> Map.copyOf(it), 0, fixedMap);
         from(sortedMap, "unmodifiableSortedMap", (TreeMap<?, ?> it) -> Collections.unmodifiableSortedMap(it), 0, null);
         from(
                 sortedMap,
@@ -173,39 +183,16 @@ record CollectionKind(
         return ALL.keySet();
     }
 
-    /**
-     * The class that arrives in place of a view, such as {@code subList}, {@code keySet} or a collection of Hibernate or Kotlin.
-     *
-     * @return null if this is no view
-     */
-    static @Nullable Class<?> inPlaceOf(Class<?> type) {
-        if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
-            return null;
-        } else if (type.isAnonymousClass()
-                && ALL.containsKey(type.getSuperclass())
-                && Arrays.stream(type.getDeclaredFields()).allMatch(it -> it.isSynthetic())
-                && Arrays.stream(type.getDeclaredMethods()).allMatch(it -> it.isSynthetic())) {
-            return type.getSuperclass(); // new HashMap<>() {{ put(…); }}
-        } else if (!isInternal(type)) {
-            return null;
-        } else if (Map.class.isAssignableFrom(type)) {
-            return SortedMap.class.isAssignableFrom(type) ? TreeMap.class : LinkedHashMap.class;
-        } else if (EnumSet.class.isAssignableFrom(type)) {
-            return EnumSet.class;
-        } else if (Set.class.isAssignableFrom(type)) {
-            return SortedSet.class.isAssignableFrom(type) ? TreeSet.class : LinkedHashSet.class;
-        }
-        return Queue.class.isAssignableFrom(type) ? LinkedList.class : ArrayList.class;
-    }
-
-    /** Whether an application knows this class of a library only by its supertypes. */
-    static boolean isInternal(Class<?> type) {
-        String name = type.getName();
-        return Modifier.isPublic(type.getModifiers())
-                ? WITH_PUBLIC_VIEWS.stream().anyMatch(name::startsWith)
-                : KnownClasses.isOfJava(type)
-                        || Stream.concat(WITH_VIEWS.stream(), WITH_PUBLIC_VIEWS.stream())
-                                .anyMatch(name::startsWith);
+    /** For a collection of a library that is created empty and then gets its elements. */
+    static CollectionKind filling(Constructor<?> empty) {
+        Class<?> type = empty.getDeclaringClass();
+        return new CollectionKind(
+                type.getName(),
+                type,
+                CollectionSetting.NONE,
+                (none, keys) -> Creators.createEmpty(empty),
+                it -> it,
+                null);
     }
 
     boolean isMap() {
@@ -214,25 +201,37 @@ record CollectionKind(
 
     /** Whether it hashes or compares what is added to it. */
     boolean looksIntoKeys() {
-        return isMap() || Set.class.isAssignableFrom(type) || setting == Setting.COMPARATOR;
+        return isMap() || Set.class.isAssignableFrom(type) || setting == CollectionSetting.COMPARATOR;
     }
 
     private static CollectionKind plain(Supplier<Object> empty) {
-        return add(empty.get().getClass(), Setting.NONE, (none, keys) -> empty.get(), null);
+        return add(empty.get().getClass(), CollectionSetting.NONE, (none, keys) -> empty.get(), null);
     }
 
     @SuppressWarnings("unchecked") // it compared the same elements at the sender
     private static CollectionKind sorted(Function<@Nullable Comparator<Object>, Object> empty) {
         return add(
                 empty.apply(null).getClass(),
-                Setting.COMPARATOR,
+                CollectionSetting.COMPARATOR,
                 (order, keys) -> empty.apply((Comparator<Object>) order),
+                null);
+    }
+
+    /** The base of a view, which is sorted if the original was. */
+    @SuppressWarnings("unchecked") // it compared the same elements at the sender
+    private static CollectionKind behindView(Supplier<Object> inOrder, Function<Comparator<Object>, Object> sorted) {
+        return new CollectionKind(
+                "",
+                inOrder.get().getClass(),
+                CollectionSetting.COMPARATOR_BEHIND,
+                (order, keys) -> order == null ? inOrder.get() : sorted.apply((Comparator<Object>) order),
+                it -> it,
                 null);
     }
 
     private static CollectionKind add(
             Class<?> type,
-            Setting setting,
+            CollectionSetting setting,
             BiFunction<@Nullable Object, List<@Nullable Object>, Object> empty,
             @Nullable CollectionKind inOrder) {
         CollectionKind kind = new CollectionKind(type.getSimpleName(), type, setting, empty, it -> it, inOrder);

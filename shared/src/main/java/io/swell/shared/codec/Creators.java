@@ -96,12 +96,36 @@ public final class Creators {
                 .findAny();
     }
 
+    static Object createEmpty(Constructor<?> constructor) {
+        try {
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw ValueRefusal.because(
+                    e,
+                    "created by the constructor of "
+                            + constructor.getDeclaringClass().getSimpleName());
+        }
+    }
+
     /** The instance of a class that has only one, and no fields. */
     public static Optional<Object> onlyInstance(Class<?> type) {
-        if (SentField.instanceFields(type).findAny().isPresent()
-                || !Arrays.stream(type.getDeclaredConstructors())
-                        .allMatch(it -> Modifier.isPrivate(it.getModifiers())
-                                || type.getName().endsWith("$"))) {
+        return SentField.instanceFields(type).findAny().isPresent() ? Optional.empty() : instanceOf(type);
+    }
+
+    /** The same, or an {@code object} of Kotlin or Scala with fields: programs compare it by identity, like a constant of an enum. */
+    static Optional<Object> constant(Class<?> type) {
+        boolean isObject = type.getName().endsWith("$")
+                || Arrays.stream(type.getAnnotations())
+                        .anyMatch(it -> it.annotationType().getName().equals("kotlin.Metadata"));
+        return isObject && Arrays.stream(type.getDeclaredConstructors()).allMatch(it -> it.getParameterCount() == 0)
+                ? instanceOf(type)
+                : onlyInstance(type);
+    }
+
+    private static Optional<Object> instanceOf(Class<?> type) {
+        if (!Arrays.stream(type.getDeclaredConstructors())
+                .allMatch(it ->
+                        Modifier.isPrivate(it.getModifiers()) || type.getName().endsWith("$"))) {
             return Optional.empty();
         }
         try {

@@ -8,9 +8,27 @@ import java.util.Optional;
 record HibernateProxies(TypeCodec declared) implements Codec {
 
     private static final String PROXY = "org.hibernate.proxy.HibernateProxy";
+    private static final String COLLECTIONS = "org.hibernate.collection.";
 
     static boolean isOne(Class<?> type) {
         return proxyInterface(type).isPresent();
+    }
+
+    /** Refuses a lazy collection of Hibernate, which would query its database on a thread that does not own the session. */
+    static void requireLoaded(Object collection) {
+        try {
+            if (collection.getClass().getName().startsWith(COLLECTIONS)
+                    && !(Boolean)
+                            collection.getClass().getMethod("wasInitialized").invoke(collection)) {
+                throw new ValueRefusal(
+                        "is a proxy of Hibernate for a collection that is not loaded; fetch it within the"
+                                + " transaction, mark it @JsonIgnore, or send a record without it");
+            }
+        } catch (NoSuchMethodException isOnlyAView) {
+            // Its owner was loaded when it made the view.
+        } catch (ReflectiveOperationException e) {
+            throw ValueRefusal.because(e, "written");
+        }
     }
 
     private static Optional<Class<?>> proxyInterface(Class<?> type) {

@@ -76,6 +76,10 @@ public final class KnownClasses {
         return declared.add(type);
     }
 
+    boolean isDeclared(Class<?> type) {
+        return declared.contains(type);
+    }
+
     /** Makes the classes known that a type names: in its arguments, its fields, and as its listed subclasses. */
     void declare(JavaType type) {
         type.getBindings().getTypeParameters().forEach(this::declare);

@@ -4,13 +4,20 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 import io.swell.shared.codec.Creators.Creator;
 import io.swell.shared.codec.ValueWriter.Created;
+import java.io.Externalizable;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,25 +56,27 @@ final class ObjectCodec implements Codec {
     /** The codec of a concrete class outside the JDK, which may be a refusal. */
     static Codec of(JavaType type, ValueCodecs codecs) throws NoSuchMethodException {
         Class<?> raw = type.getRawClass();
-        Class<?> base = SentField.ownClasses(raw)
-                .reduce((sub, parent) -> parent)
-                .orElseThrow()
-                .getSuperclass();
+        Class<?> base = SentField.baseOfJava(raw);
         CollectionKind kind = CollectionKind.of(base);
         boolean hasTransient = SentField.instanceFields(raw).anyMatch(it -> Modifier.isTransient(it.getModifiers()));
-        if (kind == null
+        Optional<Constructor<?>> plain = Creators.withoutParameters(raw);
+        if (kind == null && hasTransient && plain.isPresent() && canBeFilled(raw)) {
+            return new CollectionCodec(CollectionKind.filling(plain.get()), type, codecs);
+        } else if (kind == null
                 ? hasState(base)
                 : Arrays.stream(base.getConstructors()).noneMatch(it -> it.getParameterCount() == 0)) {
             return new Refusing(
                     raw, "the fields of its superclass " + base.getName() + " cannot be read; " + Cures.CONVERT);
         } else if (hasTransient && SentField.ownClasses(raw).anyMatch(ObjectCodec::writesItself)) {
             return new Refusing(
-                    raw, "it keeps its content in transient fields, which its writeObject writes; " + Cures.CONVERT);
+                    raw, "it keeps its content in transient fields, which its own code writes; " + Cures.CONVERT);
+        }
+        if (kind == null && hasTransient && OtherCollections.isCollection(raw) && !hasPlaceForElements(raw)) {
+            return new Refusing(raw, "it keeps its elements in transient fields; " + Cures.CONVERT);
         }
         SentFields fields = new SentFields(type, codecs);
         CollectionCodec elements = kind == null ? null : new CollectionCodec(kind, type, codecs);
         Optional<Creator> explicit = Creators.explicit(raw, fields);
-        Optional<Constructor<?>> plain = Creators.withoutParameters(raw);
         if (explicit.isPresent()) {
             return new ObjectCodec(raw, fields, elements, null, explicit.get());
         } else if (plain.isPresent()) {
@@ -96,9 +105,23 @@ final class ObjectCodec implements Codec {
                         || !Modifier.isAbstract(field.getDeclaringClass().getModifiers()));
     }
 
+    /** Libraries keep their elements in transient fields. A comparator would not arrive with the elements. */
+    private static boolean canBeFilled(Class<?> type) {
+        return OtherCollections.isOnlyElements(type)
+                && !SortedSet.class.isAssignableFrom(type)
+                && !SortedMap.class.isAssignableFrom(type);
+    }
+
+    private static boolean hasPlaceForElements(Class<?> type) {
+        return SentField.fieldsOf(type).stream()
+                .map(Field::getType)
+                .anyMatch(it -> it.isArray() || OtherCollections.isCollection(it));
+    }
+
     private static boolean writesItself(Class<?> type) {
-        return Arrays.stream(type.getDeclaredMethods())
-                .anyMatch(it -> it.getName().equals("writeObject") && Modifier.isPrivate(it.getModifiers()));
+        return Externalizable.class.isAssignableFrom(type)
+                || Arrays.stream(type.getDeclaredMethods())
+                        .anyMatch(it -> it.getName().equals("writeObject") && Modifier.isPrivate(it.getModifiers()));
     }
 
     @Override
@@ -125,14 +148,23 @@ final class ObjectCodec implements Codec {
         out.endObject(value);
     }
 
-    /** Only a constructor can set a comparator or a capacity. */
+    /** Only a constructor can set a comparator, a capacity, an access order or defaults. */
     private void requireSameSetting(Object value, CollectionCodec collection) {
-        if (collection.kind().setting() != CollectionKind.Setting.NONE
-                && !Objects.equals(
-                        collection.settingOf(value), empty == null ? null : collection.settingOf(createEmpty(empty)))) {
+        CollectionSetting setting = collection.kind().setting();
+        Object given = collection.settingOf(value);
+        if (setting == CollectionSetting.NONE || (setting == CollectionSetting.ACCESS_ORDER && given == null)) {
+            return;
+        }
+        Object copy = empty == null ? null : Creators.createEmpty(empty);
+        if (copy != null && setting == CollectionSetting.ACCESS_ORDER) { // only entries show it
+            Map<?, ?> map = (Map<?, ?>) value;
+            CollectionCodec.fill(copy, new ArrayList<>(map.keySet()), new ArrayList<>(map.values()));
+        }
+        if (!Objects.equals(given, copy == null ? null : collection.settingOf(copy))) {
             throw ValueRefusal.of(
                     type,
-                    "no constructor without parameters gives it the same comparator or capacity; "
+                    "no constructor without parameters gives it the same "
+                            + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + "; "
                             + Cures.changeOrConvert(type, "add one"));
         }
     }
@@ -152,7 +184,7 @@ final class ObjectCodec implements Codec {
             return known;
         }
         int mark = in.fillings();
-        Object object = empty == null ? null : createEmpty(empty);
+        Object object = empty == null ? null : Creators.createEmpty(empty);
         if (object != null) {
             in.begin(number, object);
         }
@@ -170,14 +202,6 @@ final class ObjectCodec implements Codec {
         }
         in.end(number);
         return object;
-    }
-
-    private Object createEmpty(Constructor<?> constructor) {
-        try {
-            return constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw ValueRefusal.because(e, "created by the constructor of " + type.getSimpleName());
-        }
     }
 
     private void addInitialValues(@Nullable Object[] values, Creator initial) {

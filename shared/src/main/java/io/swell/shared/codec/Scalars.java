@@ -136,7 +136,7 @@ final class Scalars {
         };
     }
 
-    /** For a class with a single object that has no fields, such as an {@code object} of Kotlin or Scala. */
+    /** For a class with a single object, such as an {@code object} of Kotlin or Scala. */
     static Codec ofOnly(Object instance) {
         return new Codec() {
             @Override

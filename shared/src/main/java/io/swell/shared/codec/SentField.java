@@ -76,6 +76,15 @@ final class SentField {
         return Stream.<Class<?>>iterate(type, it -> it != null && !KnownClasses.isOfJava(it), Class::getSuperclass);
     }
 
+    /** The nearest class of the JDK among the class and its superclasses. */
+    static Class<?> baseOfJava(Class<?> type) {
+        Class<?> base = type;
+        while (!KnownClasses.isOfJava(base) && base.getSuperclass() != null) {
+            base = base.getSuperclass();
+        }
+        return base;
+    }
+
     static JavaType typeOf(Field field, JavaType owner, TypeFactory types) {
         JavaType declaring = owner.findSuperType(field.getDeclaringClass());
         return types.resolveMemberType(field.getGenericType(), (declaring == null ? owner : declaring).getBindings());

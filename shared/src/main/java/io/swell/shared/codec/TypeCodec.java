@@ -86,7 +86,12 @@ public final class TypeCodec {
 
     /** The parts of the type of which no value can be sent, each as a sentence that begins with the name. */
     public List<String> problems(String name) {
-        return TypeProblems.of(this, name, codecs);
+        return TypeProblems.of(this, name, codecs, false);
+    }
+
+    /** The same without abstract types, whose subclasses a program may still accept when it runs. */
+    public List<String> problemsOfClasses(String name) {
+        return TypeProblems.of(this, name, codecs, true);
     }
 
     JavaType type() {
@@ -201,7 +206,7 @@ public final class TypeCodec {
         return codec;
     }
 
-    /** After a new conversion. */
+    /** After a change of how some class is sent. */
     void forgetCodecs() {
         written.clear();
         bySentClass.clear();

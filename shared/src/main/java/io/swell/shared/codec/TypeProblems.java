@@ -13,21 +13,23 @@ final class TypeProblems {
     private static final int DEEPEST = 64;
 
     private final ValueCodecs codecs;
+    private final boolean skipsAbstractTypes;
     private final Set<TypeCodec> seen = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
-    private TypeProblems(ValueCodecs codecs) {
+    private TypeProblems(ValueCodecs codecs, boolean skipsAbstractTypes) {
         this.codecs = codecs;
+        this.skipsAbstractTypes = skipsAbstractTypes;
     }
 
-    static List<String> of(TypeCodec type, String name, ValueCodecs codecs) {
-        TypeProblems walk = new TypeProblems(codecs);
+    static List<String> of(TypeCodec type, String name, ValueCodecs codecs, boolean skipsAbstractTypes) {
+        TypeProblems walk = new TypeProblems(codecs, skipsAbstractTypes);
         walk.visit(type, name, 0);
         return walk.problems;
     }
 
     static boolean hasNone(Codec codec, ValueCodecs codecs) {
-        TypeProblems walk = new TypeProblems(codecs);
+        TypeProblems walk = new TypeProblems(codecs, false);
         walk.visit(codec, "", 0);
         return walk.problems.isEmpty();
     }
@@ -43,7 +45,7 @@ final class TypeProblems {
         boolean onlySubtypes = codec instanceof Codec.Refusing && type.isAbstract() && !type.isArrayType();
         if (onlySubtypes && codecs.hasOwnFormBelow(raw)) {
             type.getBindings().getTypeParameters().forEach(it -> visit(codecs.of(it), path + "[]", depth + 1));
-        } else if (!onlySubtypes || subtypes.isEmpty()) {
+        } else if (!onlySubtypes || (subtypes.isEmpty() && !skipsAbstractTypes)) {
             visit(codec, path, depth);
         }
         // Others may never be sent in this place, and are refused if they are.

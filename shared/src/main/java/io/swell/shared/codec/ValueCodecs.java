@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses how each class is sent: {@link #classSent} says as which class, and {@link #codecOf} by what. Thread-safe. */
 public final class ValueCodecs implements ValueTypes {
@@ -52,6 +53,9 @@ public final class ValueCodecs implements ValueTypes {
 
     private final Map<Class<?>, Boolean> converted = new ConcurrentHashMap<>();
     private final Map<JavaType, TypeCodec> byType = new ConcurrentHashMap<>();
+
+    /** Collections that are sent as the JDK's for as long as the application does not name them. */
+    private final Set<Class<?>> replaced = ConcurrentHashMap.newKeySet();
 
     /**
      * Begins with the built-in conversions.
@@ -104,12 +108,20 @@ public final class ValueCodecs implements ValueTypes {
     @Override
     public ValueTypes accept(Class<?>... accepted) {
         Stream.of(accepted).forEach(classes::accept);
+        keepNamedCollections();
         return this;
     }
 
     /** Lets messages name the classes that this type names. */
     public void declare(Type type) {
         classes.declare(types.constructType(type));
+        keepNamedCollections();
+    }
+
+    private void keepNamedCollections() {
+        if (replaced.removeIf(classes::isDeclared)) {
+            byType.values().forEach(TypeCodec::forgetCodecs);
+        }
     }
 
     public TypeCodec of(Type type) {
@@ -139,7 +151,7 @@ public final class ValueCodecs implements ValueTypes {
                 .or(() -> convertedWithSubclasses.stream()
                         .filter(parent -> parent.isAssignableFrom(type))
                         .map(conversions::get)
-                        .filter(it -> !builtIn.contains(it) || CollectionKind.isInternal(type))
+                        .filter(it -> !builtIn.contains(it) || OtherCollections.isInternal(type))
                         .reduce((one, other) -> one.type().isAssignableFrom(other.type()) ? other : one))
                 .or(() -> BuiltInConversions.ofMessage(type));
     }
@@ -165,12 +177,7 @@ public final class ValueCodecs implements ValueTypes {
         } else if (Enum.class.isAssignableFrom(actual) && actual != Enum.class) {
             return actual.isEnum() ? actual : actual.getSuperclass();
         }
-        Class<?> collection = CollectionKind.inPlaceOf(actual);
-        if (collection == null
-                && declared == Iterable.class
-                && (actual.isHidden() || CollectionKind.isInternal(actual))) {
-            collection = ArrayList.class;
-        }
+        Class<?> collection = collectionInPlaceOf(actual, declared);
         if (collection != null && declared.isAssignableFrom(collection)) {
             return collection;
         } else if (actual != declared && isWrittenByJacksonAs(declared, actual)) {
@@ -180,6 +187,27 @@ public final class ValueCodecs implements ValueTypes {
                 .filter(it -> it.isAssignableFrom(actual))
                 .findFirst()
                 .orElse(actual);
+    }
+
+    /**
+     * The JDK's class for a collection that is only its elements, unless the application names its class. Where nothing is declared,
+     * the receiver may expect that class, as a handle does from a handler written as a lambda; so it is kept if it can be created.
+     */
+    private @Nullable Class<?> collectionInPlaceOf(Class<?> actual, Class<?> declared) {
+        if (!OtherCollections.isCollection(actual)) {
+            boolean isView = actual.isHidden() || OtherCollections.isInternal(actual);
+            return declared == Iterable.class && isView ? ArrayList.class : null;
+        } else if (OtherCollections.isInternal(actual)) {
+            return OtherCollections.inPlaceOf(actual);
+        }
+        boolean mayBeExpected = classes.isDeclared(actual)
+                || (declared == Object.class
+                        && Stream.of(actual.getConstructors()).anyMatch(it -> it.getParameterCount() == 0));
+        if (mayBeExpected || !OtherCollections.isOnlyElements(actual)) {
+            return null;
+        }
+        replaced.add(actual);
+        return OtherCollections.inPlaceOf(actual);
     }
 
     /** As for {@code Path}, a collection of Scala, or a generated subclass whose builder Jackson knows. */
@@ -253,7 +281,7 @@ public final class ValueCodecs implements ValueTypes {
             return new Codec.Refusing(raw, "it is an inner class; " + Cures.changeOrConvert(raw, "make it static"));
         }
         try {
-            Optional<Object> only = raw.isRecord() ? Optional.empty() : Creators.onlyInstance(raw);
+            Optional<Object> only = raw.isRecord() ? Optional.empty() : Creators.constant(raw);
             if (only.isPresent()) {
                 return Scalars.ofOnly(only.get());
             }
