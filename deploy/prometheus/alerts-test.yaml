@@ -91,6 +91,18 @@ tests:
           - { labels: '{alertname="SwellPromiseBroken", job="staging", deployment="shop"}', value: 1 }
           - { labels: '{alertname="SwellRequestsFail", job="staging", deployment="shop"}', value: 1 }
 
+  - name: streams that fail after their calls have completed alert
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_requests_total{job="live", deployment="writer", outcome="completed"}', values: 0+100x30 }
+      - { series: 'swell_stream_failures_total{job="live", deployment="writer", reason="handler_failed"}', values: 0+10x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SwellRequestsFail", job="live", deployment="writer"}', value: 1 }
+
   - name: a bad hour within the day's allowance does not alert, but a bad day and an incident do
     interval: 1m
     input_series:

@@ -56,12 +56,12 @@ groups:
           description: Run "./swell explain {{ $labels.deployment }}". If it is at its maximum without a bottleneck, raise max-replicas; if it is slow to grow, try a shorter upscale-delay on the live page.
 
       - alert: SwellRequestsFail
-        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05
+        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m]) or rate(swell_stream_failures_total[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.deployment }} fail.'
-          description: The label outcome shows the kind of failure. Look at the log of the nodes that run it for handler_failed, and at load and max-replicas for timeout and queue_full.
+          description: The label outcome shows the kind of failure, and swell_stream_failures_total the streams that failed later. Look at the log of the nodes that run it for handler_failed, and at load and max-replicas for timeout and queue_full.
 
       - alert: SwellJobsDie
         expr: max by (cluster, namespace, job, deployment) (swell_jobs_dead) > min by (cluster, namespace, job, deployment) (min_over_time(swell_jobs_dead[1h]))

@@ -3,6 +3,7 @@ package io.swell;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
@@ -22,6 +23,7 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.service.Key;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -129,6 +131,7 @@ class ServiceStreamsTest {
     static void startNodes() {
         near = Swell.node(system(""))
                 .service("one-slot", Writer.class, Author::new)
+                .service("counted", Writer.class, Author::new)
                 .service("many-slots", Writer.class, Author::new)
                 .service("doomed", Writer.class, replica -> {
                     var helper = replica.spawn(Behaviors.<String>receiveMessage(any -> Behaviors.stopped()), "helper");
@@ -163,6 +166,7 @@ class ServiceStreamsTest {
                 swell.deployments {
                   one-slot { max-ongoing-requests = 1, replicas = 1 }
                   many-slots { max-ongoing-requests = 100, replicas = 1 }
+                  counted { max-ongoing-requests = 1, replicas = 1 }
                   doomed.replicas = 1
                   counter.replicas = 1
                   shelf.replicas = 3
@@ -288,6 +292,23 @@ class ServiceStreamsTest {
         }
 
         assertThat(answers.get(0)).isEqualTo(answers.get(1));
+    }
+
+    @Test
+    void anErrorInAStreamIsCountedUnlessItIsAnAnswer() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        NodeMetrics.get(SYSTEMS.get(1)).add(registry);
+        Writer writer = far.client("counted", Writer.class);
+
+        assertThatThrownBy(() -> read(writer.failAfter(5, true)).join()).hasCauseInstanceOf(Censored.class);
+        assertThatThrownBy(() -> read(writer.failAfter(5, false)).join()).hasMessageContaining("out of ink");
+        read(writer.write(1)).join(); // gets the only slot when the failed stream has ended
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(registry.get("swell.stream.failures")
+                        .tags("deployment", "counted", "reason", "handler_failed")
+                        .counter()
+                        .count())
+                .isOne());
     }
 
     @Test

@@ -181,7 +181,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             HandleLog.refused(id, reply.replica(), reply.draining());
             expect(reply.requestId(), replies.refused(reply, now));
         } else if (command instanceof RequestUnknown reply) {
-            expect(reply.requestId(), replies.unknown(reply.requestId(), now));
+            expect(reply.requestId(), replies.unknown(reply, now));
         } else if (command instanceof SlotOffered offer) {
             dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
         } else if (!onLocal(command, now)) {

@@ -60,7 +60,7 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         try {
             return type.cast(load(name).getConstructor().newInstance());
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError("cannot create " + name, e);
+            throw new LinkageError("cannot create " + name, e);
         }
     }
 

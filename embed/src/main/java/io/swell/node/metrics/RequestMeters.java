@@ -30,6 +30,7 @@ final class RequestMeters {
             "hedges", "Slow requests that were also sent to a second replica.",
             "refusals", "Requests, retries and hedges that were not sent to a replica.",
             "keys", "Look-ups in the keyed caches of replicas.",
+            "stream.failures", "Streams that failed after their call had completed.",
             "outliers", "Times that a replica began to get fewer calls.");
 
     /**

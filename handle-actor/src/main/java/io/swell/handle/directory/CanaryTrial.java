@@ -14,6 +14,7 @@ import io.swell.shared.protocol.ControllerCommand.Calls;
 record CanaryTrial(long version, CallShare share, CallCounts tried, CallCounts others) {
 
     static Calls calls(CallCounts counts) {
-        return new Calls(counts.ended(), counts.failed());
+        long ended = counts.ended();
+        return new Calls(ended, Math.min(ended, counts.failed())); // a failed stream may have begun before the trial
     }
 }

@@ -74,6 +74,12 @@ public final class CallHistory {
         }
     }
 
+    /** The stream of an answered attempt has failed. */
+    void streamFailed(Attempt attempt) {
+        attempt.replica().streamFailed();
+        attempt.replica().score().failed(times.answers());
+    }
+
     /** Updates percentiles and outliers, at most once a second. Calls trigger it, so that an idle deployment needs no timer. */
     void reviewIfDue(RunningReplicas running, long nowNanos, Consumer<CallEvent> events) {
         long second = Math.floorDiv(nowNanos, 1_000_000_000L);

@@ -133,6 +133,7 @@ public final class OngoingRequests {
     /** The replica has answered, or has ended. The outcome is only decoded if the caller still waits. */
     void answered(Attempt attempt, Supplier<? extends RequestOutcome> decoded, long nowNanos) {
         if (attempt.stage() != Stage.SENT) {
+            streamFailed(attempt, CallEvent.STREAM_LOST);
             attempts.end(attempt, nowNanos);
             return;
         }
@@ -153,6 +154,14 @@ public final class OngoingRequests {
             running.history().record(attempt, failed ? Result.FAILED : Result.ANSWERED, nowNanos);
             attempts.keepSlot(attempt, failed ? Stage.ORPHANED : Stage.STREAMING, reminderNanos);
             decide(attempt, outcome, nowNanos);
+        }
+    }
+
+    /** Counts the failure of an attempt that was counted as answered when its stream began. No effect if it has no stream. */
+    void streamFailed(Attempt attempt, CallEvent why) {
+        if (attempt.stage() == Stage.STREAMING) {
+            running.history().streamFailed(attempt);
+            listener.happened(why);
         }
     }
 

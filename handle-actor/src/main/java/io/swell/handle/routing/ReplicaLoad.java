@@ -111,6 +111,14 @@ public final class ReplicaLoad {
         }
     }
 
+    /** An attempt that had ended as answered has failed after all. */
+    void streamFailed() {
+        CallCounts book = counts;
+        if (book != null) {
+            book.failedLater();
+        }
+    }
+
     public void release() {
         if (reserved.getAndDecrement() <= 0) {
             reserved.getAndIncrement();

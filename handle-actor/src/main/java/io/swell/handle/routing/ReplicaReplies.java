@@ -1,8 +1,10 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.service.Thrown;
@@ -88,10 +90,13 @@ public final class ReplicaReplies {
     }
 
     /** The replica does not have the request. That only ends an attempt for which no caller waits. */
-    public boolean unknown(long requestId, long now) {
-        Attempt attempt = ongoing.attempts.find(requestId);
+    public boolean unknown(RequestUnknown reply, long now) {
+        Attempt attempt = ongoing.attempts.find(reply.requestId());
         if (attempt == null || attempt.isOpen()) {
             return false;
+        }
+        if (reply.streamFailed()) {
+            ongoing.streamFailed(attempt, CallEvent.STREAM_FAILED);
         }
         ongoing.attempts.end(attempt, now);
         dispatcher.slotFreed(now);

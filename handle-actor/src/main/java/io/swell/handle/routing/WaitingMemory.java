@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.trace.Baggage;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ public final class WaitingMemory {
 
     /** What a call needs beside its request: its future, timer, context and attempt. */
     static final long BYTES_PER_CALL = 1_024;
+
+    /** The headers of two strings and their arrays, and their places in the map of the baggage. */
+    private static final long BYTES_PER_ENTRY = 96;
 
     private static final int TIMES_THE_FREE_ROOM = 3;
 
@@ -57,7 +61,13 @@ public final class WaitingMemory {
     }
 
     Size sizeOf(Call call) {
-        return sizes.apply(call.content());
+        Size request = sizes.apply(call.content());
+        Map<String, String> baggage = call.context().baggage();
+        return baggage.isEmpty()
+                ? request
+                : new Size(
+                        request.bytes() + Baggage.bytesOf(baggage) + BYTES_PER_ENTRY * baggage.size(),
+                        request.largeParts());
     }
 
     /** Counts the call until it is answered; false if there is no room. */

@@ -15,6 +15,11 @@ public final class CallCounts {
         }
     }
 
+    /** A stream has failed. It was counted when it began, since it may outlast the counting. */
+    public void failedLater() {
+        failed.increment();
+    }
+
     public long ended() {
         return ended.sum();
     }

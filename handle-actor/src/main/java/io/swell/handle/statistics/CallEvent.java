@@ -1,6 +1,6 @@
 package io.swell.handle.statistics;
 
-/** Something that a handle did to protect a call or its deployment, or a replica's look-up of a key. Counted for metrics and the page. */
+/** Something that a handle did to protect a call or its deployment, the failure of a stream, or a replica's look-up of a key. Counted for metrics and the page. */
 public enum CallEvent {
     RETRY_REPLICA_LOST("retries", "replica_lost"),
     RETRY_UNREACHABLE("retries", "unreachable"),
@@ -16,6 +16,9 @@ public enum CallEvent {
     REFUSED_BUDGET("refusals", "retry_budget"),
     OUTLIER_FAILING("outliers", "failing"),
     OUTLIER_SLOW("outliers", "slow"),
+    /** A stream ended with an error that is no answer. Its call had counted as completed. */
+    STREAM_FAILED("stream.failures", "handler_failed"),
+    STREAM_LOST("stream.failures", "replica_lost"),
     KEY_HIT("keys", "hit"),
     KEY_MISS("keys", "miss");
 

@@ -13,6 +13,7 @@ import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -166,7 +167,7 @@ class OngoingRequestsPropertyTest {
                         .findFirst()
                         .ifPresent(call -> handle.dispatcher.cancel(call, now));
             case 6 -> handle.complete(anyId(chance), "stream", true, now);
-            default -> handle.replies.unknown(anyId(chance), now);
+            default -> handle.replies.unknown(new RequestUnknown(anyId(chance), chance.nextBoolean()), now);
         }
     }
 

@@ -12,6 +12,7 @@ import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.Expired;
@@ -55,7 +56,7 @@ class OngoingRequestsTest {
         call(0);
         assertThat(handle.complete(1, "yes", false, 5)).isTrue();
         assertThat(handle.complete(1, "again", false, 6)).isFalse();
-        assertThat(handle.replies.unknown(1, 6)).isFalse();
+        assertThat(handle.replies.unknown(new RequestUnknown(1), 6)).isFalse();
         assertThat(handle.refuse(1, 6)).isFalse();
 
         assertThat(answers).containsExactly(new Completed("yes"));
@@ -118,14 +119,17 @@ class OngoingRequestsTest {
     @Test
     void theReplicaIsRemindedOfAnOrphanUntilItNoLongerKnowsIt() {
         call(0);
-        assertThat(handle.replies.unknown(1, 1)).as("its caller waits").isFalse();
+        assertThat(handle.replies.unknown(new RequestUnknown(1), 1))
+                .as("its caller waits")
+                .isFalse();
         handle.dispatcher.dispatch(TIMEOUT);
         handle.dispatcher.dispatch(TIMEOUT + SECOND - 1);
         assertThat(handle.abandoned).containsExactly(1L);
         handle.dispatcher.dispatch(TIMEOUT + SECOND);
         assertThat(handle.abandoned).containsExactly(1L, 1L);
 
-        assertThat(handle.replies.unknown(1, TIMEOUT + SECOND)).isTrue();
+        assertThat(handle.replies.unknown(new RequestUnknown(1), TIMEOUT + SECOND))
+                .isTrue();
         assertThat(replica.reserved()).isZero();
         assertThat(handle.dispatcher.nextDue()).isEmpty();
     }
@@ -190,6 +194,24 @@ class OngoingRequestsTest {
         assertThat(answers).containsExactly(STOPPED);
         assertThat(replica.reserved()).isZero();
         assertThat(canary.ended()).isZero();
+    }
+
+    @Test
+    void aCanaryCountsTheStreamsThatFailOrLoseTheirReplica() {
+        CallCounts canary = new CallCounts();
+        replica.countIn(canary);
+        for (int id = 1; id <= 2; id++) {
+            call(0);
+            handle.complete(id, "a stream", true, 0);
+            handle.replies.unknown(new RequestUnknown(id, id == 2), 0);
+            assertThat(canary.failed()).isEqualTo(id - 1);
+        }
+        call(0);
+        handle.complete(3, "a stream", true, 0);
+        handle.fail(3, RequestOutcome.HandlerFailed.REPLICA_STOPPED, 0);
+
+        assertThat(canary.ended()).isEqualTo(3);
+        assertThat(canary.failed()).isEqualTo(2);
     }
 
     @Test

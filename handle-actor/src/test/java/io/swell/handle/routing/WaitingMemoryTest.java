@@ -6,8 +6,11 @@ import io.swell.handle.routing.WaitingMemory.Part;
 import io.swell.handle.routing.WaitingMemory.Size;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome.Completed;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,15 @@ class WaitingMemoryTest {
         assertThat(fill("large", 0, Object::new)).isZero();
         assertThat(memory.hold(Loads.ECHO, Loads.call(0, 0, 1), new Size(100, List.of())))
                 .isTrue();
+    }
+
+    @Test
+    void theBaggageCounts() {
+        CallContext context = CallContext.NONE.withBaggage(Map.of("token", "x".repeat(8_000)));
+        Call call = new Call("", context, CallChain.NONE, false, outcome -> {}, 0, 1);
+
+        assertThat(memory.sizeOf(call).bytes()).isBetween(8_005L, 8_200L);
+        assertThat(memory.sizeOf(Loads.call(0, 0, 1)).bytes()).isZero();
     }
 
     /** How many calls with an image each may wait. */

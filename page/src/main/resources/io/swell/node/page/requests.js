@@ -17,6 +17,8 @@ const COUNTED = {
   "retries replica_lost": "retried: replica lost",
   "retries unreachable": "retried: node unreachable",
   "retries try_again": "retried: handler threw TryAgain",
+  "stream.failures handler_failed": "streams that ended with an error",
+  "stream.failures replica_lost": "streams whose replica was lost",
   "hedges slow": "hedged: no answer in the usual time",
   "refusals queue_full": "refused: queue full",
   "refusals memory": "refused: caller's memory full",

@@ -20,6 +20,7 @@ final class ActiveRequest extends WorkContext {
     private final CallGraph graph;
     private final LongSupplier nanoTime;
     private @Nullable InterceptedRequest intercepted;
+    private boolean hasStreamFailed;
 
     /** @param arrivedNanos when it reached the replica's mailbox */
     ActiveRequest(Execute execute, ReplicaId replica, CallGraph graph, LongSupplier nanoTime, long arrivedNanos) {
@@ -54,6 +55,15 @@ final class ActiveRequest extends WorkContext {
         if (intercepted != null) {
             intercepted.end(failure);
         }
+    }
+
+    void streamFailed(Throwable failure) {
+        hasStreamFailed = true;
+        ended(failure);
+    }
+
+    boolean hasStreamFailed() {
+        return hasStreamFailed;
     }
 
     void runWithin(Runnable code) {

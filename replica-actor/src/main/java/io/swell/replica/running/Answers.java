@@ -180,8 +180,8 @@ public final class Answers {
     }
 
     /** If this is lost, the handle asks. */
-    void streamsEnded(Execute execute) {
-        channel.sendIfRoom(new RequestUnknown(execute.requestId()), execute.replyTo());
+    void streamsEnded(Execute execute, boolean hasFailed) {
+        channel.sendIfRoom(new RequestUnknown(execute.requestId(), hasFailed), execute.replyTo());
     }
 
     /** Whether answers that wait take so much memory that no more requests should begin. */

@@ -4,6 +4,8 @@ import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.util.HashMap;
@@ -12,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what would go wrong if a replica's callers were in another process, while they are in its own. A few calls of each method
- * are copied as for another process; the method and its caller still get the objects themselves. Used by the replica's thread.
+ * are copied as for another process; the method and its caller still get the objects themselves. So are a few elements of
+ * its streams. Used by the replica's thread.
  */
 final class LocalChecks {
 
@@ -32,6 +36,7 @@ final class LocalChecks {
     /** Callers choose the names. */
     private static final int MOST_METHODS = 1_000;
 
+    /** Thread-safe, since the senders of several streams share one. */
     private static final class Schedule {
         private final String method;
         private int checked;
@@ -43,11 +48,25 @@ final class LocalChecks {
             this.method = method;
         }
 
-        boolean isDue(long nowNanos) {
-            return !hasFinding && ((checked < FIRST_CALLS && spentNanos < FIRST_NANOS) || nowNanos - nextNanos >= 0);
+        /** Whether to check now; if so, {@link #spent} must follow. */
+        synchronized boolean begins(long nowNanos) {
+            boolean isDue =
+                    !hasFinding && ((checked < FIRST_CALLS && spentNanos < FIRST_NANOS) || nowNanos - nextNanos >= 0);
+            if (isDue) {
+                checked++;
+                nextNanos = nowNanos + LEAST_PAUSE_NANOS;
+            }
+            return isDue;
         }
 
-        void spent(long sinceNanos) {
+        /** Whether this is its first finding. */
+        synchronized boolean finds() {
+            boolean isFirst = !hasFinding;
+            hasFinding = true;
+            return isFirst;
+        }
+
+        synchronized void spent(long sinceNanos) {
             long nowNanos = System.nanoTime();
             spentNanos += nowNanos - sinceNanos;
             nextNanos = nowNanos + Math.max(LEAST_PAUSE_NANOS, PAUSE_PER_CHECK * (nowNanos - sinceNanos));
@@ -60,9 +79,10 @@ final class LocalChecks {
     private final PayloadChannel channel;
     private final BiConsumer<String, String> found;
     private final Map<String, Schedule> byMethod = new HashMap<>();
+    private final Map<String, Schedule> elementsByMethod = new HashMap<>();
     private final IdentityHashMap<Execute, Check> running = new IdentityHashMap<>();
 
-    /** Reports a method with its finding at most once. */
+    /** Reports a method with its finding at most once for its calls and once for its elements, on any thread. */
     LocalChecks(PayloadFormat format, PayloadChannel channel, BiConsumer<String, String> found) {
         this.format = format;
         this.channel = channel;
@@ -76,8 +96,7 @@ final class LocalChecks {
             return false;
         }
         Schedule schedule = byMethod.computeIfAbsent(execute.method(), Schedule::new);
-        if (schedule.isDue(nowNanos)) {
-            schedule.checked++;
+        if (schedule.begins(nowNanos)) {
             running.put(execute, new Check(schedule, copy(request, "the request", schedule)));
             schedule.spent(nowNanos);
             return true;
@@ -105,6 +124,21 @@ final class LocalChecks {
         check.schedule.spent(sinceNanos);
     }
 
+    /** Checks the elements of this call's stream, on any thread, before its reader gets them. */
+    Consumer<TypedValue> ofElements(Execute execute) {
+        if (execute.request().local() == null || elementsByMethod.size() > MOST_METHODS) {
+            return element -> {};
+        }
+        Schedule schedule = elementsByMethod.computeIfAbsent(execute.method(), Schedule::new);
+        return element -> {
+            long nowNanos = System.nanoTime();
+            if (schedule.begins(nowNanos)) {
+                copy(new StreamCall.Part(List.of(element), false), "an element", schedule);
+                schedule.spent(nowNanos);
+            }
+        };
+    }
+
     private List<CheckedValue> copy(Object message, String name, Schedule schedule) {
         try {
             List<CheckedValue> values = CheckedValue.allIn(message, name, format);
@@ -122,8 +156,7 @@ final class LocalChecks {
     }
 
     private void report(Schedule schedule, String finding) {
-        if (!schedule.hasFinding) {
-            schedule.hasFinding = true;
+        if (schedule.finds()) {
             found.accept(schedule.method, finding);
         }
     }

@@ -13,6 +13,7 @@ import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
@@ -51,7 +52,8 @@ final class ServedCalls implements Work {
     private record StreamCancelled(ActiveRequest request) implements ReplicaCommand.Local {}
 
     /** Connects the sender of a stream with its request. */
-    private record StreamOwner(ActiveRequest request, Executor threads, ActorRef<ReplicaCommand> replica)
+    private record StreamOwner(
+            ActiveRequest request, Executor threads, ActorRef<ReplicaCommand> replica, Consumer<TypedValue> localCheck)
             implements StreamSender.Owner {
         @Override
         public void execute(Runnable task) {
@@ -61,6 +63,11 @@ final class ServedCalls implements Work {
         @Override
         public void within(Runnable userCode) {
             request.runWithin(userCode);
+        }
+
+        @Override
+        public void passesLocally(TypedValue element) {
+            localCheck.accept(element);
         }
 
         @Override
@@ -154,7 +161,7 @@ final class ServedCalls implements Work {
             useFreeSlots();
         } else if (message instanceof StreamFailed stream) {
             answers.logFailure(stream.request().execute(), stream.failure());
-            stream.request().ended(stream.failure());
+            stream.request().streamFailed(stream.failure());
         } else if (message instanceof StreamCancelled stream) {
             requests.streamCancelled(stream.request());
             stream.request().ended(new CancellationException("the stream was cancelled"));
@@ -260,7 +267,7 @@ final class ServedCalls implements Work {
     private void streamsEnded(ActiveRequest request) {
         request.streamEnds();
         request.ended(null);
-        answers.streamsEnded(request.execute());
+        answers.streamsEnded(request.execute(), request.hasStreamFailed());
     }
 
     /** The sender is a child of the replica, so its reader learns when that ends. */
@@ -269,8 +276,9 @@ final class ServedCalls implements Work {
         if (isAwaited) {
             request.streamBegins();
         }
-        ActorRef<Object> sender = context.spawnAnonymous(
-                StreamSender.create(stream, new StreamOwner(request, streamThreads, context.getSelf())));
+        StreamOwner owner =
+                new StreamOwner(request, streamThreads, context.getSelf(), localChecks.ofElements(request.execute()));
+        ActorRef<Object> sender = context.spawnAnonymous(StreamSender.create(stream, owner));
         Opened opened = new Opened(sender, replica.suffix(), stream.routing());
         if (!isAwaited) {
             StreamReader.discard(opened, site.system());

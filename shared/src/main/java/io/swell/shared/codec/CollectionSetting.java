@@ -48,7 +48,7 @@ enum CollectionSetting {
             case COMPARATOR_BEHIND -> comparatorBehind(collection);
             case CONSTANT -> anyConstant(collection);
             case CAPACITY -> capacityOf((BlockingQueue<?>) collection);
-            case ACCESS_ORDER -> collection instanceof LinkedHashMap<?, ?> map && hasAccessOrder(map) ? true : null;
+            case ACCESS_ORDER -> (collection instanceof LinkedHashMap<?, ?> map && hasAccessOrder(map)) ? true : null;
             case DEFAULTS -> defaultsOf((Properties) collection);
         };
     }
@@ -88,7 +88,7 @@ enum CollectionSetting {
      * Looks up the first key of a clone, which moves it to the end. The clone of a subclass shares the original's fields, so none of
      * the subclass's code may run on it; with fewer than two entries its order is then not seen.
      */
-    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // nobody else sees the clone
+    @SuppressWarnings({"unchecked", "ReferenceEquality", "NonApiType"}) // nobody else sees the clone
     private static boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
         if (map.getClass() != LinkedHashMap.class && (map.size() < 2 || overridesLookUp(map.getClass()))) {
             return false;

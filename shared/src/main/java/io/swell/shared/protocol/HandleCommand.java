@@ -146,8 +146,21 @@ public sealed interface HandleCommand {
      */
     record SlotOffered(ReplicaId replica, boolean othersWait) implements HandleCommand, WireMessage {}
 
-    /** The replica does not have the request. Answers {@link ReplicaCommand.Abandon}, and follows the end of its streams. */
-    record RequestUnknown(long requestId) implements HandleCommand, WireMessage {}
+    /**
+     * The replica does not have the request. Answers {@link ReplicaCommand.Abandon}, and follows the end of its streams.
+     *
+     * @param streamFailed whether its stream ended with an error that is no answer. Always false from older versions
+     */
+    record RequestUnknown(long requestId, @JsonInclude(Include.NON_DEFAULT) boolean streamFailed)
+            implements HandleCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public RequestUnknown {}
+
+        public RequestUnknown(long requestId) {
+            this(requestId, false);
+        }
+    }
 
     /** Messages of the directory and of the handle itself. They never leave the JVM. */
     non-sealed interface Local extends HandleCommand {}

@@ -52,6 +52,9 @@ public final class StreamSender extends AbstractBehavior<Object> {
             userCode.run();
         }
 
+        /** A reader in this process is about to get the element itself. */
+        default void passesLocally(TypedValue element) {}
+
         /** The stream has failed with an error that is no answer. */
         default void failed(Throwable failure) {}
 
@@ -183,6 +186,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
         try {
             TypedValue element = stream.elements().of(value);
             if (isReaderLocal()) {
+                owner.passesLocally(element);
                 mostAhead = MOST_AHEAD_LOCALLY;
             } else {
                 element = element.encoded(readerFormat);
@@ -239,10 +243,12 @@ public final class StreamSender extends AbstractBehavior<Object> {
                     : Payload.of(value)
                             .encode(SerializationExtension.get(getContext().getSystem()), readerFormat);
             Optional<String> tooLarge = channel.whyTooLarge("element", payload);
+            tooLarge.ifPresent(why -> owner.failed(new NotSerializableException(why)));
             return tooLarge.isPresent()
                     ? new RequestFailed(id, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), false)
                     : new RequestCompleted(id, payload, false, false);
         } catch (NotSerializableException e) {
+            owner.failed(e);
             return new RequestFailed(id, HandlerFailed.RESPONSE_UNSENDABLE, Failures.message(e), false);
         }
     }

@@ -195,7 +195,7 @@ class WireRoundTripTest {
                         prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
-                        prefix + "HandleCommand$RequestUnknown[requestId]",
+                        prefix + "HandleCommand$RequestUnknown[requestId, streamFailed]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
                         prefix + "HostCommand$StartReplica[term, replica, spec]",
                         prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline]",

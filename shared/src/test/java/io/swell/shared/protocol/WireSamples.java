@@ -183,7 +183,7 @@ final class WireSamples {
                         Optional.of(Thrown.of(new IllegalStateException("outer", new ArithmeticException())))),
                 new HandleCommand.RequestRefused(3, REPLICA, true, true),
                 new HandleCommand.SlotOffered(REPLICA, true),
-                new HandleCommand.RequestUnknown(-1),
+                new HandleCommand.RequestUnknown(1, true),
                 new HostCommand.IntroduceController(TERM, controller),
                 new HostCommand.StartReplica(TERM, REPLICA, spec()),
                 new HostCommand.DrainReplica(TERM, REPLICA, true),
