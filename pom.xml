@@ -47,18 +47,18 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <uplot.version>1.6.30</uplot.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.16.0</lz4.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <postgresql.version>42.7.8</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>6.3.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.1.1</kafka.version>
-    <!-- swell-http also runs with 4.2, as Spring Boot 4 has it. -->
-    <netty.version>4.1.138.Final</netty.version>
+    <!-- The last Pekko whose test kit is served. All parts of Pekko must have one version, so tests run with this one. -->
+    <pekko-tests.version>1.7.0</pekko-tests.version>
     <reactor.version>3.7.19</reactor.version>
     <guava.version>33.7.2-jre</guava.version>
     <protobuf.version>4.32.1</protobuf.version>
@@ -415,6 +415,37 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>pekko-with-tests</id>
+      <activation>
+        <property><name>skipTests</name><value>!true</value></property>
+        <!-- True in this build only, not for a project that depends on Swell. -->
+        <file><exists>${basedir}/pom.xml</exists></file>
+      </activation>
+      <properties>
+        <pekko.version>${pekko-tests.version}</pekko.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>pekko-without-tests</id>
+      <activation>
+        <property><name>skipTests</name><value>true</value></property>
+      </activation>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
+            <version>${pekko-tests.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-testkit_${scala.binary}</artifactId>
+            <version>${pekko-tests.version}</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
     </profile>
     <profile>
       <!-- What CI runs: all tests with Akka, and with Pekko those that can differ. -->

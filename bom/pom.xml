@@ -24,13 +24,15 @@
     <!-- The last one that is wholly served, and Apache-2.0 as well by now; its nodes find each other without seed nodes. -->
     <akka-management.version>1.4.0</akka-management.version>
     <!-- The build for Pekko has these in place of the three above. -->
-    <pekko.version>1.7.0</pekko.version>
+    <pekko.version>1.7.1</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
     <!-- For `swell node`: all parts of Pekko must have one version, and discovery is wholly served up to these. -->
     <pekko-node.version>1.2.1</pekko-node.version>
     <pekko-node-http.version>1.3.0</pekko-node-http.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
+    <!-- Spring Boot 3.5 manages a Netty with a fault in its HTTP decoder (docs/security.md). swell-http also runs with 4.2. -->
+    <netty.version>4.1.142.Final</netty.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -206,6 +208,13 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -9,14 +9,20 @@
   </parent>
   <artifactId>swell-kubernetes</artifactId>
   <name>Swell for Kubernetes</name>
-  <description>The node provider kubernetes, which adds and removes the pods of a Deployment.</description>
+  <description>What a node needs on Kubernetes: it finds the other pods, and adds and removes the pods of a Deployment.</description>
   <properties>
     <module.name>io.swell.kubernetes</module.name>
+    <pekko.version>${pekko-node.version}</pekko.version>
+    <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka.management</groupId>
+      <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
