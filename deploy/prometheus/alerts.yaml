@@ -29,14 +29,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Replicas of {{ $labels.deployment }} cannot start, or its policy cannot be used.
-          description: Run "./swell status {{ $labels.deployment }}", which says why, and mend the handler or the configuration.
+          description: Run "./swell status {{ $labels.deployment }}", which says why, and fix the handler or the configuration.
 
       - alert: SwellBottleneckBehindHandler
         expr: swell_bottleneck_behind_handler == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: More replicas of {{ $labels.deployment }} bring no more answers, since something behind its handler is full.
+          summary: More replicas of {{ $labels.deployment }} do not raise its throughput, since something behind its handler is saturated.
           description: Run "./swell status {{ $labels.deployment }}" for the numbers. Widen that limit, or set stop-at-bottleneck to save the replicas.
 
       - alert: SwellProcessorsUsedUp
@@ -44,7 +44,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Replicas of {{ $labels.deployment }} wait for a processor.
+          summary: Replicas of {{ $labels.deployment }} are limited by a saturated CPU.
           description: Run "./swell status {{ $labels.deployment }}". Add nodes, and declare in resources.cpu what a replica really uses.
 
       - alert: SwellPromiseBroken
@@ -69,7 +69,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Jobs of {{ $labels.deployment }} were given up in the last hour; {{ $value }} are dead now.
-          description: Read their errors in the queue, remove the cause, and run them again as docs/workers.md says.
+          description: Read their errors in the queue, remove the cause, and run them again; docs/workers.md links to the steps for each queue.
 
       - alert: SwellJobsStalled
         expr: swell_jobs_stalled == 1

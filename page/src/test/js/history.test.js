@@ -20,8 +20,12 @@ test("steps before the shown time are left out, except one that reaches into it"
 });
 
 test("a step in which the target changed shows the last decision", () => {
-  const changes = [[5, 9], [21, 3], [29, 4], [35, 9], [47, 6]].map(([at, after]) => ({ at: iso(at), after }));
+  const changes = [[21, 3], [29, 4], [35, 9], [47, 6]].map(([at, after]) => ({ at: iso(at), after }));
   assert.deepEqual(targets(history([10, 20, 30, 40], 50, [2, 2.9, null, 4.6]), changes), [2, 4, null, 6]);
+});
+
+test("the target does not dip where its samples lag behind a decision", () => {
+  assert.deepEqual(targets(history([10, 20, 30, 40], 50, [1, 1, 2, 3]), [{ at: iso(29), after: 3 }]), [1, 3, 3, 3]);
 });
 
 test("zeros are drawn only beside other values", () => {

@@ -6,12 +6,12 @@ const usage = { seconds: 36_000, peakNodes: 9, pricePerHour: 0.5, deployments: {
 
 test("the cost of a pool stands beside that of a fixed fleet", () => {
   const bills = { paid: { nodeSeconds: 108_000, price: 15 }, fixedFleet: { nodeSeconds: 180_000, price: 25 } };
-  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 40 % less than a fixed fleet of 5 nodes.");
+  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours at a price of 15.00 in 10 h, 40 % less than a fixed fleet of 5 nodes.");
 });
 
 test("a pool that costs more than the fixed fleet says so", () => {
   const bills = { paid: { nodeSeconds: 108_000, price: 15 }, fixedFleet: { nodeSeconds: 72_000, price: 10 } };
-  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours for 15.00 in 10 h, 50 % more than a fixed fleet of 2 nodes.");
+  assert.equal(saving({ ...usage, ...bills }), "30.0 node-hours at a price of 15.00 in 10 h, 50 % more than a fixed fleet of 2 nodes.");
 });
 
 test("a pool without nodes and without a price is compared with nothing", () => {

@@ -112,7 +112,7 @@ public final class ControlLoop {
             return; // The order is repeated after the host's next report.
         }
         log.debug(
-                "Sent an order to a replica host. order={} replica={} host={}",
+                "Sent a command to a replica host. order={} replica={} host={}",
                 operation.getClass().getSimpleName(),
                 operation.replica(),
                 operation.host());

@@ -531,7 +531,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             getContext()
                     .getLog()
                     .warn(
-                            "Cannot read some applied configurations; using this node's file. deployments={} first={}",
+                            "Cannot read some applied configurations; using this node's file. Apply them again. deployments={} first={}",
                             unusable.size(),
                             firstTen(unusable));
         }

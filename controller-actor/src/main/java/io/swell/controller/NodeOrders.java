@@ -111,7 +111,7 @@ final class NodeOrders {
 
     private void send(NodeCommand command) {
         if (command instanceof NodeCommand.Call call) {
-            call.growTo().ifPresent(count -> log.info("Ordering nodes. pool={} size={}", call.pool(), count));
+            call.growTo().ifPresent(count -> log.info("Requesting nodes. pool={} size={}", call.pool(), count));
             Term term = state.term();
             Objects.requireNonNull(providers.get(call.pool()))
                     .tell(new ProviderActor.Request(
@@ -130,7 +130,7 @@ final class NodeOrders {
                     close.destinations().keySet());
         } else if (command instanceof NodeCommand.Open open) {
             log.info(
-                    "Opened a closed node again, since its room is needed. node={}",
+                    "Opened a closed node again, since its capacity is needed. node={}",
                     open.host().address());
         }
     }
@@ -139,7 +139,10 @@ final class NodeOrders {
         Long last = warnedMicros.get(pool);
         if (!troubles.isEmpty() && (last == null || nowMicros - last >= WARN_MICROS)) {
             warnedMicros.put(pool, nowMicros);
-            log.warn("A node pool cannot follow the load. pool={} why={}", pool, String.join("; ", troubles));
+            log.warn(
+                    "A node pool cannot follow the load; see swell explain --nodes. pool={} why={}",
+                    pool,
+                    String.join("; ", troubles));
         }
     }
 }

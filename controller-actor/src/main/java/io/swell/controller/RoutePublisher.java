@@ -64,7 +64,10 @@ public final class RoutePublisher {
         if (routes.availability() != Availability.UNHEALTHY) {
             unhealthy.remove(routes.deployment());
         } else if (unhealthy.add(routes.deployment())) {
-            log.warn("Deployment is unhealthy. deployment={} why={}", routes.deployment(), routes.detail());
+            log.warn(
+                    "Deployment is unhealthy. Fix its code or configuration; its replicas' nodes log the stack trace. deployment={} why={}",
+                    routes.deployment(),
+                    routes.detail());
         }
     }
 }

@@ -40,7 +40,7 @@ final class ShortageLog {
                     && !fleet.awaitsNode(deployment)
                     && logged.add(deployment)) {
                 log.warn(
-                        "No node has room for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
+                        "No node has capacity for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
                         deployment,
                         fleet.of(deployment).detail());
             }

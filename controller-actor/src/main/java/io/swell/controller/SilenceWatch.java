@@ -35,7 +35,7 @@ final class SilenceWatch {
         long expiryMicros = expiryMicros();
         if (lateMicros > expiryMicros) {
             log.warn(
-                    "Controller was paused; downscaling waits until all processes have reported. paused={}ms",
+                    "Controller was paused; downscaling waits until all processes have reported. If this recurs, check this node for long GC pauses or a saturated CPU. paused={}ms",
                     lateMicros / 1_000);
             pausedUntilMicros = nowMicros;
             distrust();

@@ -54,7 +54,7 @@ class ShortageLogTest {
         scaleTo(3);
 
         LoggingTestKit.warn(
-                        "No node has room for all replicas of a deployment: add nodes, or lower its resources. deployment=echo why=2 replicas fit on no host: ")
+                        "No node has capacity for all replicas of a deployment: add nodes, or lower its resources. deployment=echo why=2 replicas fit on no host: ")
                 .withOccurrences(1)
                 .expect(KIT.system(), () -> {
                     checkUntil(60);
@@ -66,7 +66,7 @@ class ShortageLogTest {
     void logsNothingIfAllReplicasHaveRoom() {
         scaleTo(1);
 
-        LoggingTestKit.warn("No node has room").withOccurrences(0).expect(KIT.system(), () -> {
+        LoggingTestKit.warn("No node has capacity").withOccurrences(0).expect(KIT.system(), () -> {
             checkUntil(60);
             return null;
         });

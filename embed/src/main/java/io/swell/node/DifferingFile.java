@@ -171,7 +171,7 @@ final class DifferingFile {
         if (!differences.isEmpty()) {
             String more = differences.size() > MOST_NAMED ? " and " + (differences.size() - MOST_NAMED) + " more" : "";
             LOG.warn(
-                    "The nodes' configurations differ under swell.deployments: {}{}. That of {} counts, because the controller"
+                    "The nodes' configurations differ under swell.deployments: {}{}. That of {} takes precedence, because the controller"
                             + " runs there; after a fail-over, another one does. Give all nodes the same.",
                     String.join(", ", differences.subList(0, Math.min(MOST_NAMED, differences.size()))),
                     more,

@@ -18,11 +18,18 @@ final class HandleLog {
     private HandleLog() {}
 
     static void notRunning(HandleId handle, String why) {
-        LOG.warn("Deployment is not running; waiting requests fail. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn(
+                "Deployment is not running; waiting requests fail. See swell status. handle={} why={}",
+                handle,
+                LogText.oneLine(why));
     }
 
     static void lostWithReplica(HandleId handle, ReplicaId replica, int requests) {
-        LOG.warn("Replica ended while it had requests. handle={} replica={} requests={}", handle, replica, requests);
+        LOG.warn(
+                "Replica ended while it had requests. They fail unless they are idempotent; see docs/calls.md. handle={} replica={} requests={}",
+                handle,
+                replica,
+                requests);
     }
 
     static void refused(HandleId handle, ReplicaId replica, boolean draining) {
@@ -47,11 +54,11 @@ final class HandleLog {
     }
 
     static void unsendable(HandleId handle, String why) {
-        LOG.warn("Request cannot be sent. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn("Request cannot be sent; see docs/values.md. handle={} why={}", handle, LogText.oneLine(why));
     }
 
     static void unreadable(HandleId handle, String why) {
-        LOG.warn("Response cannot be read. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn("Response cannot be read; see docs/values.md. handle={} why={}", handle, LogText.oneLine(why));
     }
 
     static void stopped(HandleId handle, int unanswered) {

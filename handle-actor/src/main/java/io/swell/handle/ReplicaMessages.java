@@ -104,7 +104,7 @@ final class ReplicaMessages implements ReplicaSender {
     }
 
     private Optional<RequestOutcome.Failure> noRoom() {
-        return Optional.of(new Rejected(id.deployment(), 0, "the connection for large requests has no room"));
+        return Optional.of(new Rejected(id.deployment(), 0, "the connection for large requests is full"));
     }
 
     @Override

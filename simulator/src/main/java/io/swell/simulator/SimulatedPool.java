@@ -1,7 +1,7 @@
 package io.swell.simulator;
 
 /**
- * The replicas of one deployment and the requests they work on. A replica starts for some time after its order, then
+ * The replicas of one deployment and the requests they work on. A replica starts for some time after it was requested, then
  * runs; a removed one drains until its last request has ended. A request uses one slot of the running replica with the
  * fewest busy ones, or the oldest of them, for its whole service time, and while it waits for a {@link Backend}. Requests without a free slot wait in one queue.
  *

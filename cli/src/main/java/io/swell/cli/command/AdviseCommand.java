@@ -45,7 +45,7 @@ final class AdviseCommand extends Subcommand {
             names = "--replay",
             paramLabel = "FILE",
             description =
-                    "Play this recording, table or log with the deployment in --config, without a cluster; "
+                    "Simulate this recording, table or log with the deployment in --config, without a cluster; "
                             + "may be repeated for a recording's files. Without NAME: recordings, or NAME=FILE for each deployment.")
     private List<Path> load = new ArrayList<>();
 

@@ -22,7 +22,7 @@ final class DemoCommand extends Subcommand {
     private static final int MOST_HANDLES = 10_000;
     private static final double FASTEST = 100_000;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long there is load (default: 60).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of the load (default: 60).")
     private String seconds = "60";
 
     @Option(names = "--handles", paramLabel = "N", description = "Handles in each JVM (default: 20).")
@@ -38,7 +38,7 @@ final class DemoCommand extends Subcommand {
     @Option(names = "--column", paramLabel = "NAME=HEADER", description = Flags.COLUMN)
     private List<String> columns = new ArrayList<>();
 
-    @Option(names = "--speed", paramLabel = "N", description = "Play the trace so many times faster (default: 1).")
+    @Option(names = "--speed", paramLabel = "N", description = "Replay the trace this many times faster (default: 1).")
     private @Nullable String speed;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Where to write the summary.")

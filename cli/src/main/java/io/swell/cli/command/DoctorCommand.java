@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "doctor",
         description = {
             "Find mistakes in a configuration, a class path and a running node.",
-            "Prints each with its cure; the exit code is 1 if there is any. For a service, give all its jars as --class-path."
+            "Prints each with its fix; the exit code is 1 if there is any. For a service, give all its jars as --class-path."
         })
 final class DoctorCommand extends Subcommand {
 

@@ -135,7 +135,7 @@ abstract class OperatorCommand extends Subcommand {
     @Command(
             name = "resume",
             description = {
-                "End scale or pause: the policy decides again.",
+                "End an override (scale or pause), so that the policy decides again.",
                 "It continues from the present number of replicas."
             })
     static final class Resume extends Order {

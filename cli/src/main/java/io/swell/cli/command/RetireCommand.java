@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** A command that retires nodes of a pool, and may wait until they are gone. */
 abstract class RetireCommand extends Subcommand {
 
-    @Option(names = "--cancel", description = "Take the order back. Nodes that are sealed already still go.")
+    @Option(names = "--cancel", description = "Cancel it. Nodes that are already empty and sealed are still removed.")
     boolean cancel;
 
     @Option(names = "--wait", description = "Wait until it is done, and print progress.")
@@ -74,7 +74,7 @@ abstract class RetireCommand extends Subcommand {
             name = "drain",
             description = {
                 "Move the replicas off one node of a pool, and remove it.",
-                "Its jobs finish first. A node is ordered if the others lack room."
+                "Its jobs finish first. A new node is launched if the others lack capacity."
             })
     static final class Drain extends RetireCommand {
 

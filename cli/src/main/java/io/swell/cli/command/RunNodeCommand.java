@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Reads the options of a node. */
-@Command(name = "node", description = "Run one node of a cluster. SIGTERM drains its replicas and ends it.")
+@Command(name = "node", description = "Run one node of a cluster. SIGTERM drains its replicas and stops it.")
 final class RunNodeCommand extends Subcommand {
 
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration, HOCON (default: application.conf).")

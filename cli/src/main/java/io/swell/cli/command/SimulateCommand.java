@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "simulate",
-        description = "Play recorded load in virtual time and show replicas, cost and late requests.",
+        description = "Simulate recorded load in virtual time and show replicas, cost and late requests.",
         footer = {
             "",
             "A trace is a table (CSV) with a line that names its columns, such as",
@@ -68,7 +68,10 @@ final class SimulateCommand extends Subcommand {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "File of deployments.")
     private Path config = Path.of("");
 
-    @Option(names = "--deployment", paramLabel = "NAME", description = "Deployment to play, if the file has several.")
+    @Option(
+            names = "--deployment",
+            paramLabel = "NAME",
+            description = "Deployment to simulate, if the file has several.")
     private @Nullable String deployment;
 
     @Option(
@@ -76,7 +79,7 @@ final class SimulateCommand extends Subcommand {
             required = true,
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Load to play; a recording may have several files.")
+            description = "Load to simulate; a recording may have several files.")
     private List<Path> traces = new ArrayList<>();
 
     @Option(
@@ -94,14 +97,14 @@ final class SimulateCommand extends Subcommand {
             names = "--cold-start",
             required = true,
             paramLabel = "TIME",
-            description = "Time from ordering a replica until it serves, such as 10s.")
+            description = "Time that a replica takes to start, such as 10s.")
     private String coldStart = "";
 
     @Option(
             names = "--node-start",
             paramLabel = "TIME",
             description =
-                    "Play all deployments together on the node pools, whose nodes take so long to join, and compare the cost with a fixed fleet and with Kubernetes. "
+                    "Simulate all deployments together on the node pools, whose nodes take this long to join, and compare the cost with a fixed fleet and with Kubernetes. "
                             + "--trace then takes recordings, or NAME=FILE for each deployment.")
     private @Nullable String nodeStart;
 
@@ -115,7 +118,7 @@ final class SimulateCommand extends Subcommand {
     @Option(
             names = "--bottleneck",
             paramLabel = "N",
-            description = "The handlers share something, such as a database, that works on N requests at a time.")
+            description = "The handlers share something, such as a database, that serves N requests concurrently.")
     private @Nullable String bottleneck;
 
     @Option(
@@ -169,7 +172,7 @@ final class SimulateCommand extends Subcommand {
     @Option(names = "--bound", description = "Show the lowest cost that any plan could reach, and the best fixed size.")
     private boolean bound;
 
-    @Option(names = "--sweep", description = "Play each policy at several set-points: cost against late requests.")
+    @Option(names = "--sweep", description = "Simulate each policy at several set-points: cost against late requests.")
     private boolean sweep;
 
     @Mixin
@@ -251,7 +254,7 @@ final class SimulateCommand extends Subcommand {
     }
 
     private void refuseFlagsOfOneDeployment(Flags flags) {
-        String rule = "must not stand beside --node-start, which plays all deployments as they are configured";
+        String rule = "must not stand beside --node-start, which simulates all deployments as they are configured";
         flags.require(deployment == null, "--deployment", rule, "given");
         flags.require(bottleneck == null, "--bottleneck", rule, "given");
         flags.require(policies.isEmpty(), "--policy", rule + " (try --set policy=NAME)", "given");
@@ -296,7 +299,7 @@ final class SimulateCommand extends Subcommand {
         if (!deployment.autoscaling().overlays().schedule().isEmpty() && start.isBefore(FIRST_DATE)) {
             streams()
                     .err()
-                    .println("note: the trace has no dates, so the schedule is played as if it began at " + start
+                    .println("note: the trace has no dates, so the schedule is simulated as if it began at " + start
                             + ", a "
                             + start.atZone(ZoneOffset.UTC).getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ROOT));
         }

@@ -72,7 +72,7 @@ final class PlainDisplay implements DemoDisplay {
         parts.add(status.running() + (status.running() == 1 ? " replica" : " replicas"));
         addIfAny(parts, status.starting(), "starting");
         addIfAny(parts, status.draining(), "draining");
-        addIfAny(parts, status.pending(), "without room");
+        addIfAny(parts, status.pending(), "pending");
         List<String> requests = new ArrayList<>();
         requests.add(status.ongoing() + (status.ongoing() == 1 ? " request" : " requests"));
         addIfAny(requests, status.queued(), "waiting");

@@ -65,7 +65,7 @@ public final class RunningCluster {
         List<String> findings = new ArrayList<>();
         if (recent != null && !recent.bottleneck().isEmpty()) {
             String cure = recent.bottleneck().equals("processors")
-                    ? "add nodes, or give them more processors"
+                    ? "add nodes, or give them more CPU"
                     : "widen that limit, or set autoscaling.stop-at-bottleneck = true to save the replicas";
             findings.add(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
         }

@@ -55,9 +55,8 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
     public static OperatorRequest scale(
             DeploymentId deployment, int replicas, Optional<String> time, Optional<String> reason) {
         return order(deployment, "scale", with(object().put("replicas", replicas), time, reason), target -> {
-            String cut =
-                    target == replicas ? "," : " instead of " + replicas + ", for its budget has no room for more;";
-            return "is " + target + cut + " by hand" + until(time);
+            String cut = target == replicas ? "," : " instead of " + replicas + ", since its budget allows no more;";
+            return "is " + target + cut + " overridden" + until(time);
         });
     }
 

@@ -40,7 +40,7 @@ final class PoolText {
             lines.add(size(pool));
             lines.add(String.format(
                     Locale.ROOT,
-                    "provider %s, %d to %d nodes; a node starts in %s; spare room of %.1f nodes",
+                    "provider %s, %d to %d nodes; a node starts in %s; spare capacity of %.1f nodes",
                     pool.provider(),
                     pool.minNodes(),
                     pool.maxNodes(),

@@ -151,7 +151,7 @@ public final class ReplayText {
                 freed,
                 pool.name()));
         lines.addAll(table.lines());
-        lines.add("If no node has room, a first call waits about " + Figures.seconds(pool.nodeStart())
+        lines.add("If no node has capacity, a first call waits about " + Figures.seconds(pool.nodeStart())
                 + " more, for a new node.");
         lines.add("");
         lines.addAll(pool.configuration().lines().toList());

@@ -48,7 +48,7 @@ final class StatusText {
         if (recent != null && recent.answersPerSecond() > 0) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "response time: %s = %s waiting + %s at a replica; %.1f answers/s, %.1f at once",
+                    "response time: %s = %s waiting + %s at a replica; throughput %.1f/s, concurrency %.1f",
                     duration(recent.waitSeconds() + recent.workSeconds()),
                     duration(recent.waitSeconds()),
                     duration(recent.workSeconds()),
@@ -62,10 +62,14 @@ final class StatusText {
         return lines;
     }
 
-    /** A deployment's decisions with their reasons, oldest first, then the present one and its status. */
+    /** A deployment's decisions, oldest first and each with what is new in its reason; then the present reason and the status. */
     static List<String> explained(DeploymentView deployment, ZoneId zone) {
         List<String> lines = new ArrayList<>();
-        deployment.decisions().forEach(each -> lines.add(time(each.at(), zone) + "  " + each.sentence()));
+        String previous = "";
+        for (DeploymentView.Decision each : deployment.decisions()) {
+            lines.add(time(each.at(), zone) + "  " + ChangedReason.of(previous, each.sentence()));
+            previous = each.sentence();
+        }
         lines.add("now                  " + deployment.reason());
         lines.add("");
         lines.addAll(ofAll(List.of(deployment), zone));
@@ -86,7 +90,7 @@ final class StatusText {
                 ">draining",
                 ">pending",
                 "policy",
-                "by hand",
+                "override",
                 "configuration");
         for (DeploymentView each : deployments) {
             Observed observed = each.observed();
@@ -112,7 +116,7 @@ final class StatusText {
                             : "applied, version " + each.applied().version());
         }
         // With all columns it is wider than most terminals.
-        return table.withoutEmptyColumns("dead jobs", "starting", "draining", "pending", "by hand")
+        return table.withoutEmptyColumns("dead jobs", "starting", "draining", "pending", "override")
                 .lines();
     }
 

@@ -71,7 +71,7 @@ final class LoggedTime {
             double begin = Math.min(firstLine, requests.nanos(early));
             warnings.accept(String.format(
                     Locale.ROOT,
-                    "%,d %s up to %,.0f s before the first line; the log does not cover that time, so it is not played",
+                    "%,d %s up to %,.0f s before the first line; the log does not cover that time, so it is not simulated",
                     early,
                     early == 1 ? "request began" : "requests began",
                     (firstLine - requests.nanos(0)) / SECOND));
@@ -96,7 +96,7 @@ final class LoggedTime {
         double usual = last > 1 ? (length - pause) / (last - 1) : length;
         if (pause >= Math.max(LONG_PAUSE, Math.max(TIMES_USUAL_PAUSE * usual, PAUSE_SHARE * length))) {
             warnings.accept("no request from " + time(requests, before) + " to " + time(requests, before + 1)
-                    + ", which is played as idle; if lines are missing there, simulate each part alone");
+                    + ", which is simulated as idle; if lines are missing there, simulate each part alone");
         }
     }
 

@@ -93,7 +93,8 @@ final class RecordingFiles {
                 throw BadInput.of(file.toString(), "must be a recording", String.valueOf(e.getMessage()));
             }
             String damage = e.isCutOff() ? " is cut off" : " is damaged: " + e.getMessage();
-            warnings.accept(file + damage + "; only its load until " + Instant.ofEpochMilli(lastMillis) + " is played");
+            warnings.accept(
+                    file + damage + "; only its load until " + Instant.ofEpochMilli(lastMillis) + " is simulated");
         }
     }
 

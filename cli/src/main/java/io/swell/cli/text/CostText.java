@@ -13,7 +13,7 @@ public final class CostText {
 
     private CostText() {}
 
-    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h, 38 % less than a fixed fleet of 5 nodes (8.50)}. */
+    /** As in {@code 31.0 node-hours at a price of 5.27 in 10.0 h, 38 % less than a fixed fleet of 5 nodes (8.50)}. */
     public static String sentence(Usage usage) {
         String paid = paid(usage);
         if (usage.fixedFleet().nodeSeconds() == 0) {
@@ -27,10 +27,11 @@ public final class CostText {
                 + (isPriced(usage) ? " (" + price(usage.fixedFleet().price()) + ")" : "");
     }
 
-    /** As in {@code 31.0 node-hours for 5.27 in 10.0 h}. */
+    /** As in {@code 31.0 node-hours at a price of 5.27 in 10.0 h}. */
     public static String paid(Usage usage) {
         return amount(usage.paid().nodeSeconds() / 3_600) + " node-hours"
-                + (isPriced(usage) ? " for " + price(usage.paid().price()) : "") + " in " + time(usage.seconds());
+                + (isPriced(usage) ? " at a price of " + price(usage.paid().price()) : "") + " in "
+                + time(usage.seconds());
     }
 
     /** Node-hours in a column, with the digits that its total needs. */
@@ -54,10 +55,10 @@ public final class CostText {
                     .sum();
             row(table, "other replicas", rest, usage);
         }
-        row(table, "spare room", usage.spare(), usage);
+        row(table, "spare capacity", usage.spare(), usage);
         row(table, "starting", usage.starting(), usage);
         row(table, "draining", usage.draining(), usage);
-        row(table, "unusable room", usage.unusable(), usage);
+        row(table, "unusable capacity", usage.unusable(), usage);
         row(table, "total", usage.paid().nodeSeconds(), usage);
         if (usage.fixedNodes() > 0) {
             row(table, fixedFleet(usage), usage.fixedFleet().nodeSeconds(), usage);

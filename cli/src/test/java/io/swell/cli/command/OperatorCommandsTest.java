@@ -121,16 +121,16 @@ class OperatorCommandsTest {
     @Test
     void scalesPausesAndResumesAndShowsIt() {
         assertThat(swell("scale", "echo", "2", "--for", "30m", "--url", url)).isEqualTo(ExitCode.OK);
-        assertThat(out()).isEqualTo("echo: target is 2, by hand for 30m\n");
+        assertThat(out()).isEqualTo("echo: target is 2, overridden for 30m\n");
 
         assertThat(swell("pause", "echo", "--url", url)).isEqualTo(ExitCode.OK);
         assertThat(out()).isEqualTo("echo: target stays 2, paused until it is resumed\n");
 
         assertThat(swell("status", "--url", url)).isEqualTo(ExitCode.OK);
-        assertThat(out()).startsWith("deployment  health ").contains("echo ").contains("  paused   file\n");
+        assertThat(out()).startsWith("deployment  health ").contains("echo ").contains("  paused    file\n");
 
         assertThat(swell("explain", "echo", "--url", url)).isEqualTo(ExitCode.OK);
-        assertThat(out()).contains("now                  holds 2: paused by hand; otherwise ");
+        assertThat(out()).contains("now                  holds 2: paused manually; otherwise ");
 
         assertThat(swell("resume", "echo", "--json", "--url", url)).isEqualTo(ExitCode.OK);
         assertThat(out()).matches("\\{\"deployment\":\"echo\",\"target\":\\d}\n");

@@ -140,7 +140,7 @@ class DemoDisplayTest {
                         """
                         0 of 60 s: 1,234 sent, 1,200 completed
                             checkout  3 replicas, 1 starting, 2 draining; 12 requests, 4 waiting
-                            broken    0 replicas, 1 without room; 0 requests; UNHEALTHY: no such class
+                            broken    0 replicas, 1 pending; 0 requests; UNHEALTHY: no such class
                         """);
         plain.show(view(4.9, Statuses.of(CHECKOUT), EVENT));
         assertThat(written()).isEqualTo(" +21.0 s  checkout 2 → 4  12 ongoing want 4.0\n");

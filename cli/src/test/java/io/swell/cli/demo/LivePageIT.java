@@ -170,7 +170,7 @@ class LivePageIT {
         browser.click("Pause …");
         browser.click("Pause"); // in the dialog, which covers the other button
         await("the order", text(".orders .held") + " === 'Paused at 4'");
-        await("its decision", text(".decisions li") + ".includes('paused by hand')");
+        await("its decision", text(".decisions li") + ".includes('paused manually')");
 
         first.kill();
         await("a hint that this is old", "document.body.classList.contains('old')");

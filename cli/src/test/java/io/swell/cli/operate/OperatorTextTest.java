@@ -40,7 +40,7 @@ class OperatorTextTest {
             .with("observed", new Observed(3, 1, 2, 0))
             .with("hosts", List.of("10.0.0.1:25520", "10.0.0.2:25520"))
             .with("order", new Order(Order.PAUSED, 4, "2026-12-01T14:30:00.123Z"))
-            .with("reason", "holds 4: paused by hand")
+            .with("reason", "holds 4: paused manually")
             .with(
                     "decisions",
                     List.of(
@@ -104,7 +104,7 @@ class OperatorTextTest {
                 .with("observed", new Observed(20, 0, 0, 0))
                 .with(
                         "performance",
-                        new Performance(77, 100, 0.25, 1.3, "behind-handler", "answers stayed", "declare more"))
+                        new Performance(77, 100, 0.25, 1.3, "behind-handler", "throughput stayed", "declare more"))
                 .build();
 
         List<String> lines = StatusText.ofOne(orders, BERLIN);
@@ -112,9 +112,9 @@ class OperatorTextTest {
         assertThat(lines.get(1)).matches("orders +bottleneck .*");
         assertThat(lines)
                 .contains(
-                        "orders has a bottleneck: answers stayed",
+                        "orders has a bottleneck: throughput stayed",
                         "orders: declare more",
-                        "response time: 1.6 s = 250 ms waiting + 1.3 s at a replica; 77.0 answers/s, 100.0 at once");
+                        "response time: 1.6 s = 250 ms waiting + 1.3 s at a replica; throughput 77.0/s, concurrency 100.0");
     }
 
     @Test
@@ -124,7 +124,7 @@ class OperatorTextTest {
                         new DeploymentsView(List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"))))
                 .isEqualTo(
                         """
-                        deployment  health     ongoing  queued  desired  target  running  starting  draining  pending  policy            by hand                           configuration
+                        deployment  health     ongoing  queued  desired  target  running  starting  draining  pending  policy            override                          configuration
                         broken      unhealthy        0       0        -       1        0         0         0        1  adaptive          -                                 file
                         echo        healthy         12       4      4.0       4        3         1         2        0  ongoing-requests  paused until 2026-12-01 15:30:00  applied, version 3
                         large       degraded         0       0        -       2        0         0         0        2  adaptive          2                                 file
@@ -175,7 +175,7 @@ class OperatorTextTest {
     @Test
     void statusOfOneDeploymentShowsItsReasonAndItsHosts() throws Exception {
         assertThat(text(OperatorRequest.show(ECHO), PAUSED).lines().skip(2))
-                .containsExactly("why: holds 4: paused by hand", "on:  10.0.0.1:25520 10.0.0.2:25520");
+                .containsExactly("why: holds 4: paused manually", "on:  10.0.0.1:25520 10.0.0.2:25520");
     }
 
     @Test
@@ -184,7 +184,7 @@ class OperatorTextTest {
                 .containsExactly(
                         "2026-12-01 14:00:00  scaled 0 → 1: 1 ongoing and no replica runs",
                         "2026-12-01 14:59:59  scaled 1 → 4: because",
-                        "now                  holds 4: paused by hand",
+                        "now                  holds 4: paused manually",
                         "");
     }
 
@@ -193,10 +193,10 @@ class OperatorTextTest {
         OrderView four = new OrderView("echo", 4);
 
         assertThat(text(OperatorRequest.scale(ECHO, 4, Optional.of("30m"), Optional.empty()), four))
-                .isEqualTo("echo: target is 4, by hand for 30m\n");
+                .isEqualTo("echo: target is 4, overridden for 30m\n");
         assertThat(text(OperatorRequest.scale(ECHO, 9, Optional.empty(), Optional.empty()), four))
-                .isEqualTo("echo: target is 4 instead of 9, for its budget has no room for more;"
-                        + " by hand until it is resumed\n");
+                .isEqualTo("echo: target is 4 instead of 9, since its budget allows no more;"
+                        + " overridden until it is resumed\n");
         assertThat(text(OperatorRequest.pause(ECHO, Optional.empty(), Optional.empty()), four))
                 .isEqualTo("echo: target stays 4, paused until it is resumed\n");
         assertThat(text(OperatorRequest.resume(ECHO, Optional.empty()), four))

@@ -23,8 +23,8 @@ class PoolTextTest {
     void statusHasTheCostAndTheTroublesOfEachPool() throws Exception {
         assertThat(text(OperatorRequest.showAll(), USAGE))
                 .endsWith(
-                        "pool general has 2 nodes and needs 3; 30.0 node-hours for 15.00 in 10.0 h, 40 % less than a fixed fleet of 5 nodes (25.00)",
-                        "pool general is in trouble: exceeded quota", "no node is ordered for llm");
+                        "pool general has 2 nodes and needs 3; 30.0 node-hours at a price of 15.00 in 10.0 h, 40 % less than a fixed fleet of 5 nodes (25.00)",
+                        "pool general is in trouble: exceeded quota", "no node is requested for llm");
     }
 
     @Test
@@ -41,10 +41,10 @@ class PoolTextTest {
                 .containsSequence(
                         "replicas of web 15.0 7.50 50 %",
                         "replicas of api 5.0 2.50 17 %",
-                        "spare room 5.0 2.50 17 %",
+                        "spare capacity 5.0 2.50 17 %",
                         "starting 2.0 1.00 7 %",
                         "draining 1.0 0.50 3 %",
-                        "unusable room 2.0 1.00 7 %",
+                        "unusable capacity 2.0 1.00 7 %",
                         "total 30.0 15.00 100 %",
                         "fixed fleet of 5 nodes 50.0 25.00 167 %");
     }
@@ -62,7 +62,7 @@ class PoolTextTest {
                 new NodeStatus("b", "", "starting", 0, 0, "was ordered 5 s ago"));
         PoolStatus pool = new PoolStatus(
                 "general", "kubernetes", 0, 9, 2, 3, 0.5, 60_000, "", List.of("exceeded quota"), nodes, usage);
-        NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is ordered for llm"));
+        NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is requested for llm"));
         return request.text().of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status)), ZoneOffset.UTC);
     }
 }

@@ -247,7 +247,7 @@ class RecordingFilesTest {
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .endsWith("a.rec is cut off; only its load until 2023-11-14T22:13:21Z is played");
+                .endsWith("a.rec is cut off; only its load until 2023-11-14T22:13:21Z is simulated");
     }
 
     @Test

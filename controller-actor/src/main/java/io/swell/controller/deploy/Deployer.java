@@ -72,7 +72,7 @@ public final class Deployer {
             String trouble = autoscaler.of(config.id()).policyTrouble();
             if (!trouble.isEmpty()) {
                 log.warn(
-                        "A deployment keeps its replicas, since its policy cannot be used. deployment={} why={}",
+                        "A deployment keeps its replicas, since its policy cannot be used. Correct autoscaling.policy, or put its class on the controller nodes. deployment={} why={}",
                         config.id(),
                         trouble);
             }

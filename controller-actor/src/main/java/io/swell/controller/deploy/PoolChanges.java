@@ -70,7 +70,7 @@ public final class PoolChanges {
         } catch (InvalidConfiguration e) {
             context.getLog()
                     .warn(
-                            "Cannot read the applied settings of a pool; using this node's file. pool={} why={}",
+                            "Cannot read the applied settings of a pool; using this node's file. Apply the pool again. pool={} why={}",
                             pool,
                             LogText.quoted(String.valueOf(e.getMessage())));
         }
@@ -78,7 +78,7 @@ public final class PoolChanges {
         if (!pools.overFile(pool).isEmpty()) {
             context.getLog()
                     .warn(
-                            "Applied settings of a pool replace those in this node's file; apply the file to use it. pool={} differences={}",
+                            "Applied settings of a pool take precedence over those in this node's file; apply the file to use it. pool={} differences={}",
                             pool,
                             pools.overFile(pool));
         }
@@ -127,7 +127,7 @@ public final class PoolChanges {
         }
         context.getLog()
                 .info(
-                        "An operator has given an order for nodes. order={} name={}",
+                        "An operator has started or cancelled a roll or drain. order={} name={}",
                         order.action(),
                         LogText.quoted(name));
         PoolAnswer done = PoolAnswer.of(Result.DONE, "");

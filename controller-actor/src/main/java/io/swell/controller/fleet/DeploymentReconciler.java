@@ -187,7 +187,7 @@ final class DeploymentReconciler {
     private String shortage(Lacking lacking, Map<ResourceAmounts, String> full) {
         ReplicaTemplate template = lacking.deployment.template();
         if (awaitsProcessors(lacking.deployment, template)) {
-            return "the processors of its nodes are used up, and no other node has room";
+            return "the CPU of its nodes is saturated, and no other node has capacity";
         }
         String known = full.get(lacking.deployment.reserved(template));
         String shortage = known == null ? lacking.placement.shortage() : known;
@@ -235,7 +235,7 @@ final class DeploymentReconciler {
         if (!sacrifices.isEmpty()) {
             deployment.oweRoom(deployment.roomOwed() + sacrifices.size());
             sacrifices.forEach(
-                    onOneHost -> retire(deployment, onOneHost, "makes room: " + replacedBy(deployment), now));
+                    onOneHost -> retire(deployment, onOneHost, "frees capacity: " + replacedBy(deployment), now));
         }
         List<Replica> tooMany = RollingUpdate.surplus(deployment, Census.of(deployment, now));
         retire(deployment, tooMany, "the target is " + deployment.target(), now);

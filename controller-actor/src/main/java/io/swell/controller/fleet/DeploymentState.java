@@ -147,7 +147,7 @@ final class DeploymentState {
         return trialTrouble;
     }
 
-    /** Why no host has room for a replica on trial; empty if there is room. */
+    /** Why no host has capacity for a replica on trial; empty if there is room. */
     String trialShortage() {
         return trialShortage;
     }

@@ -81,8 +81,10 @@ public record FleetView(
     private static String forgone(DeploymentState deployment) {
         return deployment.forgone() == 0
                 ? ""
-                : "%d of the target found no room and %s no longer needed"
-                        .formatted(deployment.forgone(), deployment.forgone() == 1 ? "is" : "are");
+                : deployment.forgone() == 1
+                        ? "1 replica fit on no host and was not started; the load no longer needs it"
+                        : deployment.forgone()
+                                + " replicas fit on no host and were not started; the load no longer needs them";
     }
 
     /** Joins the sentences that are not empty. */
@@ -145,7 +147,7 @@ public record FleetView(
         }
         return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost()) == 0
                 ? ""
-                : "its load has outgrown the processors that it shares; the replica serves until it is replaced";
+                : "its load has outgrown the CPU that it shares; the replica serves until it is replaced";
     }
 
     private static String pending(DeploymentState deployment) {

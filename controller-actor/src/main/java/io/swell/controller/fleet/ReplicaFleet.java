@@ -101,7 +101,7 @@ public final class ReplicaFleet {
         return state(deployment).trialTrouble();
     }
 
-    /** Why no host has room for a replica that is tried; empty if there is room. */
+    /** Why no host has capacity for a replica that is tried; empty if there is room. */
     public String trialShortage(DeploymentId deployment) {
         return state(deployment).trialShortage();
     }

@@ -251,7 +251,7 @@ final class Layout {
         closed.remove(room);
         open.add(room);
         reopened.add(room);
-        room.neededFor = "replicas that have no room elsewhere";
+        room.neededFor = "replicas that fit on no other node";
     }
 
     /**

@@ -147,7 +147,7 @@ public final class NodePlanner implements NodeSupply {
         }
         if (fleet.hosts().stream()
                 .anyMatch(host -> !host.reachable() && host.phase() != Phase.SEALED && host.serves())) {
-            return "the replicas of an unreachable node may need room";
+            return "the replicas of an unreachable node may need capacity";
         }
         return hasWatched ? "" : "the controller has not watched the load for a look-back period";
     }

@@ -86,6 +86,6 @@ final class OrderBackoff {
         return cause
                 + (isPaused(now)
                         ? "; next attempt in " + Times.words(untilMicros - now)
-                        : "; ordering one node at a time");
+                        : "; requesting one node at a time");
     }
 }

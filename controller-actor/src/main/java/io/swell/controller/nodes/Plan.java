@@ -114,7 +114,7 @@ record Plan(
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
-            troubles.add(pool.roster.isStuck() ? "the provider does not fill its orders" : "");
+            troubles.add(pool.roster.isStuck() ? "the provider does not launch the requested nodes" : "");
         }
         troubles.add(unmatched(pool));
         if (!pool.retirements.roll.whyStopped().isEmpty()) {
@@ -146,8 +146,8 @@ record Plan(
             return "was lost " + time + " ago";
         }
         return entry.runs()
-                ? "runs, but has not joined the cluster " + time + " after its order"
-                : "does not run yet, " + time + " after its order";
+                ? "runs, but has not joined the cluster " + time + " after it was requested"
+                : "does not run yet, " + time + " after it was requested";
     }
 
     private NodeStatus absent(Entry entry) {
@@ -249,7 +249,7 @@ record Plan(
     }
 
     private static String misfit(Demand demand, Collection<Pool> pools) {
-        return "no node is ordered for " + demand.deployment() + ": "
+        return "no node is requested for " + demand.deployment() + ": "
                 + (pools.stream().anyMatch(pool -> pool.fits(demand.resources()))
                         ? "its replicas do not start on new nodes either; another is tried later"
                         : "no pool has nodes with " + Packing.words(demand.resources()));

@@ -193,7 +193,7 @@ final class ProviderLine {
         if (refused != null) {
             roster.orderRefused(orderSize);
             if (orderSize == 1) {
-                backoff.failed("ordering nodes failed: " + Roster.shortened(refused), now);
+                backoff.failed("requesting nodes failed: " + Roster.shortened(refused), now);
             }
         }
         if (!call.remove().isEmpty() || call.cancelTo().isPresent()) {

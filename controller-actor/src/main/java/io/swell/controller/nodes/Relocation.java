@@ -229,7 +229,7 @@ final class Relocation {
             return replica + " fits on no other node that keeps it spread over zones";
         }
         return fitting.stream().anyMatch(isPlain)
-                ? "the other nodes lack the processors that its replicas really use"
+                ? "the other nodes lack the CPU that its replicas really use"
                 : replica + " fits only on nodes with resources that it does not need";
     }
 

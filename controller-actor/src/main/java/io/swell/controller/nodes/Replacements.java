@@ -112,10 +112,10 @@ final class Replacements {
 
     private String whyNoNode(Pool pool) {
         if (!pool.isAtMaximum()) {
-            return "its replicas fit on no other node, and no node can be ordered for them now";
+            return "its replicas fit on no other node, and no node can be requested for them now";
         }
         return pool.isShrinking()
-                ? "its replacement is ordered when another node has gone; " + pool.maximumInWords()
+                ? "its replacement is requested when another node has gone; " + pool.maximumInWords()
                 : "its replacement needs one node more, but " + pool.maximumInWords();
     }
 

@@ -205,7 +205,7 @@ final class Retirements {
         }
         for (Entry entry : left) {
             if (!whyCannotRetire(entry).isEmpty()) {
-                return "node " + entry.id() + " must be replaced by hand: " + whyCannotRetire(entry);
+                return "node " + entry.id() + " must be replaced manually: " + whyCannotRetire(entry);
             }
         }
         return left.stream().anyMatch(entry -> !entry.isUnwanted() && entry.host() != null)

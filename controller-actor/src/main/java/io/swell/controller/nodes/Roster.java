@@ -217,7 +217,7 @@ final class Roster {
                     : vanished.lastProblem;
             String why = problem.isEmpty() ? "" : ": " + problem;
             if (vanished == null) {
-                backoff.failed("an order is gone from the provider's count" + why, now);
+                backoff.failed("a requested node is gone from the provider's count" + why, now);
             } else {
                 failed(vanished.id(), "a node ended before it had joined" + why, now);
             }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpareRoom {
 
-    private static final String PURPOSE = "spare room";
+    private static final String PURPOSE = "spare capacity";
 
     /** Of one pool, in nodes. */
     private static final class Tally {

@@ -103,7 +103,7 @@ public final class SavedState implements Closeable {
 
     /**
      * Sets aside what this node has saved, and saves nothing more until the process ends: the node's cluster gives up in
-     * favour of another one, whose targets, manual orders and applied configurations count from now on. The node starts
+     * favour of another one, whose targets, overrides and applied configurations count from now on. The node starts
      * again without saved state, and receives that of the other cluster when it joins.
      *
      * <p>Renames a file or two. Calling it again does nothing, as does calling it on a node that saves no state.
@@ -126,7 +126,7 @@ public final class SavedState implements Closeable {
         for (Path each : files) {
             try {
                 LOG.warn(
-                        "Set aside this node's saved targets, manual orders and applied configurations; those of the cluster it joins count. movedTo={}",
+                        "Set aside this node's saved targets, overrides and applied configurations; those of the cluster it joins take precedence. movedTo={}",
                         SetAsideFile.rename(each, "discarded"));
             } catch (IOException e) {
                 LOG.error(
@@ -158,7 +158,10 @@ public final class SavedState implements Closeable {
                 merged.add(aside);
                 LOG.info("Read saved state that could not be read before. file={}", aside);
             } catch (IOException e) {
-                LOG.warn("Earlier saved state still cannot be read. file={} why={}", aside, e.toString());
+                LOG.warn(
+                        "Earlier saved state still cannot be read. Check the file's permissions and this node's version, then restart the node. file={} why={}",
+                        aside,
+                        e.toString());
             }
         }
         if (!unknownLines.isEmpty()) {
@@ -176,7 +179,7 @@ public final class SavedState implements Closeable {
             read(file, latest);
             isRead = true;
             LOG.info(
-                    "Restored targets, manual orders and learned state. file={} deployments={}",
+                    "Restored targets, overrides and learned state. file={} deployments={}",
                     file,
                     latest.values().stream()
                             .filter(entry -> entry.kind() == Kind.TARGET)
@@ -184,26 +187,26 @@ public final class SavedState implements Closeable {
         } catch (NoSuchFileException e) {
             isRead = true;
             LOG.info(
-                    "This node saves targets and manual orders in a new file; swell.cluster.state-folder sets the folder, or null for none. file={}",
+                    "This node saves targets and overrides in a new file; swell.cluster.state-folder sets the folder, or null for none. file={}",
                     file.toAbsolutePath());
         } catch (DamagedState e) {
             LOG.warn(
-                    "The saved targets, manual orders and applied configurations are damaged; " + WITHOUT_THE_FILE
-                            + " Apply and order again what is missing. file={} why={} movedTo={}",
+                    "The saved targets, overrides and applied configurations are damaged; " + WITHOUT_THE_FILE
+                            + " Repeat swell apply and your overrides. file={} why={} movedTo={}",
                     file,
                     e.getMessage(),
                     setAside("damaged"));
         } catch (LaterState e) {
             LOG.warn(
-                    "The saved targets, manual orders and applied configurations are of a later version of Swell; "
+                    "The saved targets, overrides and applied configurations are of a later version of Swell; "
                             + WITHOUT_THE_FILE
-                            + " Start that version again, or apply and order again what is missing. file={} why={} movedTo={}",
+                            + " Start that version again, or repeat swell apply and your overrides. file={} why={} movedTo={}",
                     file,
                     e.getMessage(),
                     setAside(UNREAD));
         } catch (IOException e) {
             LOG.warn(
-                    "The saved targets, manual orders and applied configurations cannot be read; " + WITHOUT_THE_FILE
+                    "The saved targets, overrides and applied configurations cannot be read; " + WITHOUT_THE_FILE
                             + " Once the file can be read, start this node again. file={} why={} movedTo={}",
                     file,
                     e.toString(),

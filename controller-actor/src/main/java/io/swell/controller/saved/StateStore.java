@@ -129,13 +129,13 @@ final class StateStore extends AbstractActorWithTimers {
             Duration proportionate = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(PAUSE_PER_WRITE);
             pause = proportionate.compareTo(SHORTEST_PAUSE) > 0 ? proportionate : SHORTEST_PAUSE;
             if (hasFailed) {
-                LOG.info("Saving targets and manual orders to disk works again. file={}", saved.file());
+                LOG.info("Saving targets and overrides to disk works again. file={}", saved.file());
             }
             hasFailed = false;
         } catch (IOException e) {
             if (!hasFailed) {
                 LOG.warn(
-                        "Cannot save targets and manual orders to disk; a restart of all nodes would lose the latest changes. Trying again every {} s. file={} why={}",
+                        "Cannot save targets and overrides to disk; a restart of all nodes would lose the latest changes. Check the free space and permissions of swell.cluster.state-folder. Trying again every {} s. file={} why={}",
                         AFTER_FAILURE.toSeconds(),
                         saved.file(),
                         e.toString());

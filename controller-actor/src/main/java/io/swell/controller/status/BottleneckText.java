@@ -40,7 +40,7 @@ final class BottleneckText {
                 ? "stayed at " + after
                 : (finding.gain() < 1 ? "fell from " : "rose only from ") + before + " to " + after;
         return "from " + number(finding.fewer().atOnce()) + " to "
-                + number(finding.more().atOnce()) + " requests at once, answers " + answers + " and took "
+                + number(finding.more().atOnce()) + " concurrent requests, throughput " + answers + " and took "
                 + number(finding.slowdown()) + " times as long";
     }
 
@@ -48,12 +48,12 @@ final class BottleneckText {
         List<HostUse> hosts = use.usedUp();
         double used = hosts.stream().mapToDouble(HostUse::cpu).sum();
         double all = hosts.stream().mapToDouble(HostUse::processors).sum();
-        return "the processors of " + (hosts.size() > 1 ? hosts.size() + " nodes" : "its node") + " are used up"
-                + (hosts.isEmpty() ? "" : " (Swell gets " + number(used) + " of " + number(all) + ")")
+        return "the CPU of " + (hosts.size() > 1 ? hosts.size() + " nodes" : "its node") + " is saturated"
+                + (hosts.isEmpty() ? "" : " (Swell gets " + number(used) + " of " + number(all) + " cores)")
                 + ", so more replicas help only on other nodes"
                 + (use.slotLimit() == 0
                         ? ""
-                        : "; at most " + use.slotLimit() + " requests begin at once to protect "
+                        : "; at most " + use.slotLimit() + " requests run concurrently, to protect "
                                 + (hosts.size() > 1 ? "the nodes" : "the node"));
     }
 
@@ -67,7 +67,7 @@ final class BottleneckText {
                 .setScale(1, RoundingMode.UP)
                 .stripTrailingZeros()
                 .toPlainString();
-        return "each replica uses " + number(each) + " processors and declares " + number(declared)
+        return "each replica uses " + number(each) + " cores and declares " + number(declared)
                 + "; declare resources.cpu = " + enough + (use.isStarved() ? " or more" : "");
     }
 

@@ -62,7 +62,7 @@ public final class DecisionText {
 
     /** The budget, order or setting that overrode the decision. */
     private String by(Overridden overridden) {
-        String budget = "budget " + overridden.budget() + " has room for ";
+        String budget = "budget " + overridden.budget() + " allows ";
         String some =
                 budget + decision.target() + " of " + overridden.decision().target();
         String rest = new DecisionText(overridden.decision(), basis, isShort).because() + coverage();
@@ -144,11 +144,12 @@ public final class DecisionText {
             case FALLBACK ->
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
-            case TRIES_FEWER -> "tries whether fewer replicas answer as many requests" + setting("stop-at-bottleneck");
-            case AT_BOTTLENECK -> "more replicas brought no more answers" + setting("stop-at-bottleneck");
-            case TRIES_MORE -> "tries whether more replicas answer more requests" + setting("stop-at-bottleneck");
-            case PAUSED -> "paused by hand";
-            case SCALED_BY_HAND -> "scaled by hand";
+            case TRIES_FEWER ->
+                "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck");
+            case AT_BOTTLENECK -> "more replicas did not raise the throughput" + setting("stop-at-bottleneck");
+            case TRIES_MORE -> "testing whether more replicas raise the throughput" + setting("stop-at-bottleneck");
+            case PAUSED -> "paused manually";
+            case SCALED_BY_HAND -> "scaled manually";
             case RECOMMENDS_ONLY -> "recommend-only is on";
             case CUT_BY_BUDGET, MINIMUMS_BEYOND_BUDGET, BUDGET_HAS_ROOM -> "a budget is shared";
         };

@@ -196,6 +196,6 @@ class DecisionTextTest {
         assertThat(DecisionText.present(decision, ""))
                 .returns("scaled_by_hand", Explanation::code)
                 .returns("scaled 1 → 7", Explanation::headline)
-                .returns("scaled by hand; otherwise it would hold 1", Explanation::summary);
+                .returns("scaled manually; otherwise it would hold 1", Explanation::summary);
     }
 }

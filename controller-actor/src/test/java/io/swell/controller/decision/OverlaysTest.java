@@ -299,7 +299,7 @@ class OverlaysTest {
                 .at(1)
                 .demand(20)
                 .holds(3, PAUSED)
-                .says("holds 3: paused by hand; otherwise it would hold 3: 20 requests on average over 30 s"
+                .says("holds 3: paused manually; otherwise it would hold 3: 20 requests on average over 30 s"
                         + " need 10 replicas at 2 each (target-ongoing-requests); waits 30 s before adding, 0 s so"
                         + " far (upscale-delay)")
                 .at(500)
@@ -337,12 +337,12 @@ class OverlaysTest {
                 .at(1)
                 .demand(6)
                 .scalesTo(15, SCALED_BY_HAND)
-                .says("scaled 3 → 15: scaled by hand for another 30 min; otherwise it would hold 3: 6 requests"
+                .says("scaled 3 → 15: scaled manually for another 30 min; otherwise it would hold 3: 6 requests"
                         + " on average over 30 s need 3 replicas at 2 each (target-ongoing-requests)")
                 .at(600)
                 .demand(6)
                 .holds(15)
-                .says("holds 15: scaled by hand for another 20 min; otherwise it would scale 15 → 10: limited"
+                .says("holds 15: scaled manually for another 20 min; otherwise it would scale 15 → 10: limited"
                         + " to 10 by max-replicas")
                 .at(1_799)
                 .demand(6)

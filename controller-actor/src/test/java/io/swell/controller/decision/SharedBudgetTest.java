@@ -54,13 +54,13 @@ class SharedBudgetTest {
         assertThat(autoscaler.target(ONE)).isEqualTo(5);
         assertThat(autoscaler.target(OTHER)).isEqualTo(5);
         assertThat(sentence(ONE))
-                .isEqualTo("holds 5: budget gpu has room for 5 of 8; 16 requests now need 8 replicas at 2 each"
+                .isEqualTo("holds 5: budget gpu allows 5 of 8; 16 requests now need 8 replicas at 2 each"
                         + " (target-ongoing-requests)");
         assertThat(lastChange(OTHER))
-                .isEqualTo("scaled 2 → 5: budget gpu has room for 5 of 6; 12 requests now need 6 replicas at 2 each"
+                .isEqualTo("scaled 2 → 5: budget gpu allows 5 of 6; 12 requests now need 6 replicas at 2 each"
                         + " (target-ongoing-requests)");
         assertThat(lastChange(ONE))
-                .isEqualTo("scaled 8 → 5: budget gpu has room for 5 of 8; 16 requests now need 8 replicas at 2 each"
+                .isEqualTo("scaled 8 → 5: budget gpu allows 5 of 8; 16 requests now need 8 replicas at 2 each"
                         + " (target-ongoing-requests)");
     }
 
@@ -82,7 +82,7 @@ class SharedBudgetTest {
 
         assertThat(autoscaler.target(OTHER)).isEqualTo(1);
         assertThat(autoscaler.target(ONE)).isEqualTo(8);
-        assertThat(lastChange(ONE)).startsWith("scaled 5 → 8: budget gpu has room for all 8 now; ");
+        assertThat(lastChange(ONE)).startsWith("scaled 5 → 8: budget gpu allows all 8 now; ");
         assertThat(autoscaler.explain(ONE, nowMicros).reason()).isEqualTo(DecisionReason.ENOUGH);
     }
 
@@ -92,7 +92,7 @@ class SharedBudgetTest {
         decide();
 
         assertThat(autoscaler.target(ONE) + autoscaler.target(OTHER)).isEqualTo(3);
-        assertThat(sentence(OTHER)).contains("budget gpu has room for 1 of 3, and not for all minimums; ");
+        assertThat(sentence(OTHER)).contains("budget gpu allows 1 of 3, and not for all minimums; ");
     }
 
     @Test
@@ -149,7 +149,7 @@ class SharedBudgetTest {
 
         assertThat(autoscaler.target(ONE)).isEqualTo(5);
         assertThat(autoscaler.target(OTHER)).isEqualTo(5);
-        assertThat(sentence(OTHER)).startsWith("holds 5: budget gpu has room for 5 of 30; scaled by hand");
+        assertThat(sentence(OTHER)).startsWith("holds 5: budget gpu allows 5 of 30; scaled manually");
     }
 
     @Test

@@ -39,7 +39,7 @@ class OperatorOrderTest {
             cluster.expectStart();
         }
         assertThat(echo(controller).target()).isEqualTo(6);
-        assertThat(echo(controller).reason()).startsWith("holds 6: scaled by hand; otherwise ");
+        assertThat(echo(controller).reason()).startsWith("holds 6: scaled manually; otherwise ");
     }
 
     @Test
@@ -56,7 +56,7 @@ class OperatorOrderTest {
 
         cluster.expectStart();
         assertThat(echo(successor).target()).isEqualTo(6);
-        assertThat(echo(successor).reason()).startsWith("holds 6: scaled by hand; otherwise ");
+        assertThat(echo(successor).reason()).startsWith("holds 6: scaled manually; otherwise ");
     }
 
     @Test
@@ -66,7 +66,7 @@ class OperatorOrderTest {
         assertThat(operator.receiveMessage()).isEqualTo(OrderAnswer.accepted(ECHO, 0));
         cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 1));
         assertThat(echo(controller).target()).isZero();
-        assertThat(echo(controller).reason()).startsWith("holds 0: paused by hand for another ");
+        assertThat(echo(controller).reason()).startsWith("holds 0: paused manually for another ");
 
         controller.tell(new ResumeScaling(ECHO, operator.getRef()));
 

@@ -31,7 +31,8 @@ class NodesWantedTest {
         assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(1);
         assertThat(scene.running()).as("those that run have their delay").isEqualTo(4);
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.HEALTHY);
-        assertThat(scene.view().detail()).isEqualTo("6 of the target found no room and are no longer needed");
+        assertThat(scene.view().detail())
+                .isEqualTo("6 replicas fit on no host and were not started; the load no longer needs them");
 
         need(scene, 7);
         assertThat(scene.view().pending()).isEqualTo(3);

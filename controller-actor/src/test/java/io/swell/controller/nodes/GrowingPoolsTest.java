@@ -61,7 +61,7 @@ class GrowingPoolsTest {
 
         assertThat(cluster.platform().orders).isZero();
         assertThat(cluster.status().troubles())
-                .containsExactly("no node is ordered for model: no pool has nodes with cpu 1, gpu 1");
+                .containsExactly("no node is requested for model: no pool has nodes with cpu 1, gpu 1");
     }
 
     @Test
@@ -119,7 +119,7 @@ class GrowingPoolsTest {
 
         cluster.scale("web", 4).run(600);
         assertThat(cluster.platform().orders).isEqualTo(3);
-        assertThat(cluster.pool().nodes()).extracting(NodeStatus::why).contains("needed for spare room");
+        assertThat(cluster.pool().nodes()).extracting(NodeStatus::why).contains("needed for spare capacity");
     }
 
     @Test
@@ -309,7 +309,7 @@ class GrowingPoolsTest {
         assertThat(cluster.orders).noneMatch(ReplicaOperation.Start.class::isInstance);
         assertThat(cluster.status().troubles())
                 .containsExactly(
-                        "no node is ordered for web: its replicas do not start on new nodes either; another is tried later");
+                        "no node is requested for web: its replicas do not start on new nodes either; another is tried later");
     }
 
     @Test

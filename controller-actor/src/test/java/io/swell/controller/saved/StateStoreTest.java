@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** All nodes of a cluster stop and start again; here there is only one. */
 class StateStoreTest {
 
-    private static final String SCALED = "scaled by hand";
+    private static final String SCALED = "scaled manually";
 
     @TempDir
     private Path folder;
@@ -187,7 +187,7 @@ class StateStoreTest {
 
         try (ControllerFixture cluster = start()) {
             ActorRef<ControllerCommand> controller = LoggingTestKit.warn("applied configurations are damaged")
-                    .withMessageRegex("Apply and order again")
+                    .withMessageRegex("Repeat swell apply")
                     .expect(cluster.kit.system(), cluster::start);
             assertThat(cluster.introduced(controller).number()).isEqualTo(1);
             assertThat(cluster.status(controller).deployments().get(0).target()).isZero();

@@ -38,24 +38,24 @@ class BottleneckTextTest {
     void withFreeProcessorsTheLimitIsBehindTheHandler() {
         assertThat(diagnosis(FLAT, on(0.2)))
                 .isEqualTo(
-                        "from 10 to 100 requests at once, answers stayed at 77/s and took 10 times as long; the limit is behind the handler, such as a database or a lock, so more replicas do not help");
+                        "from 10 to 100 concurrent requests, throughput stayed at 77/s and took 10 times as long; the limit is behind the handler, such as a database or a lock, so more replicas do not help");
         assertThat(diagnosis(Optional.of(new Finding(window(20, 1), window(80, 100))), on(0.2)))
                 .startsWith(
-                        "from 1 to 100 requests at once, answers rose only from 20 to 80/s and took 25 times as long;");
+                        "from 1 to 100 concurrent requests, throughput rose only from 20 to 80/s and took 25 times as long;");
     }
 
     @Test
     void starvedThreadsNeedNoComparison() {
         assertThat(diagnosis(Optional.empty(), on(2, new HostUse.Share(ORDERS, 2, 1.9, true, 8))))
                 .isEqualTo(
-                        "the processors of its node are used up (Swell gets 2 of 2), so more replicas help only on other nodes; at most 8 requests begin at once to protect the node");
+                        "the CPU of its node is saturated (Swell gets 2 of 2 cores), so more replicas help only on other nodes; at most 8 requests run concurrently, to protect the node");
     }
 
     @Test
     void aBusyHostIsBlamedOnlyIfNoOtherDeploymentExplainsIt() {
         ProcessorUse besideAHeavyOne = on(2, new HostUse.Share(new DeploymentId("search"), 1, 1.9, true, 0));
 
-        assertThat(diagnosis(FLAT, on(2))).contains("processors of its node are used up");
+        assertThat(diagnosis(FLAT, on(2))).contains("CPU of its node is saturated");
         assertThat(diagnosis(FLAT, besideAHeavyOne)).contains("behind the handler");
         assertThat(diagnosis(Optional.empty(), besideAHeavyOne)).isEmpty();
     }
@@ -65,7 +65,7 @@ class BottleneckTextTest {
         ProcessorUse use = on(1.5, new HostUse.Share(ORDERS, 2, 1.46, false, 0));
 
         assertThat(BottleneckText.cpuAdvice(use, 0.1))
-                .isEqualTo("each replica uses 0.73 processors and declares 0.1; declare resources.cpu = 0.8");
+                .isEqualTo("each replica uses 0.73 cores and declares 0.1; declare resources.cpu = 0.8");
         assertThat(BottleneckText.cpuAdvice(use, 0.5)).isEmpty();
         assertThat(BottleneckText.cpuAdvice(on(0.1, new HostUse.Share(ORDERS, 2, 0.06, false, 0)), 0.01))
                 .isEmpty();

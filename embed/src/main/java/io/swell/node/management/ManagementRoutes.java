@@ -257,7 +257,9 @@ final class ManagementRoutes {
         ObjectNode parameters = QueryString.fields(request, fields);
         return RequestBody.read(request, system).thenCompose(text -> {
             OrderBody body = OrderBody.read(text, parameters, fields);
-            return inTime(carryOut(deployment, order, body), "the order may have been carried out, and can be repeated")
+            return inTime(
+                            carryOut(deployment, order, body),
+                            "the command may have been carried out, and can be repeated")
                     .thenApply(ManagementRoutes::outcome)
                     .whenComplete((response, failure) -> AuditLog.ordered(
                             request, visitor, deployment, inWords(order, body), body.reason(), status(failure)));

@@ -220,7 +220,9 @@ final class VoterWatch {
             provedMillis = clock.getAsLong();
         } else if (!hasWarned && clock.getAsLong() - provedMillis >= REPORT_AFTER_MILLIS) {
             hasWarned = true;
-            LOG.warn("Leaves the node pools alone. why={}", doubt);
+            LOG.warn(
+                    "Node pools are not scaled without a majority of the controller nodes. Start the missing nodes, or declare them lost with `swell lost`. why={}",
+                    doubt);
         }
     }
 

@@ -59,7 +59,10 @@ final class VotersFile {
         } catch (NoSuchFileException e) {
             LOG.debug("No members of a last cluster are known. file={}", file);
         } catch (IOException e) {
-            LOG.warn("Cannot read the members of this node's last cluster. file={} why={}", file, e.toString());
+            LOG.warn(
+                    "Cannot read the members of this node's last cluster. Check the file's permissions. file={} why={}",
+                    file,
+                    e.toString());
         }
         return LastCluster.of(Set.of());
     }
@@ -98,7 +101,10 @@ final class VotersFile {
             Files.write(next, lines, StandardCharsets.UTF_8);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            LOG.warn("Cannot save the members of the cluster. file={} why={}", file, e.toString());
+            LOG.warn(
+                    "Cannot save the members of the cluster. Check the free space and permissions of swell.cluster.state-folder. file={} why={}",
+                    file,
+                    e.toString());
         }
     }
 }

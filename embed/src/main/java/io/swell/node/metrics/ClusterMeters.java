@@ -68,7 +68,7 @@ final class ClusterMeters {
             new DeploymentFigure("swell.replicas.pending", "Replicas that fit on no node.", OfDeployment::pending),
             new DeploymentFigure(
                     "swell.bottleneck.processors",
-                    "1 while the processors of its nodes limit the deployment, or 0.",
+                    "1 while the CPU of its nodes limits the deployment, or 0.",
                     deployment -> has(deployment, Bottleneck.PROCESSORS)),
             new DeploymentFigure(
                     "swell.bottleneck.behind.handler",

@@ -54,7 +54,7 @@ class FrozenControllerIT {
             String replica = other.replicas().iterator().next();
             one.jvm().send("stop-as 1 " + replica);
             for (NodeProcess host : List.of(one, other)) {
-                host.jvm().awaitLine("Refused an order of a controller that was replaced", LONG);
+                host.jvm().awaitLine("Refused a command of a controller that was replaced", LONG);
             }
             // Orders of the old controller would have arrived before these statuses.
             one.awaitStatus(one.now(), "status", LONG, status -> status.running() == 6);

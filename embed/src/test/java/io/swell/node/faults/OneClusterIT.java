@@ -72,7 +72,7 @@ class OneClusterIT {
             hosts.firewall(0, Firewall.REJECTS);
             NodeProcess alone = cluster.startAgain(nodes.get(0), CONTROLLER);
 
-            assertThat(alone.jvm().awaitLine("Leaves the node pools alone", LONG))
+            assertThat(alone.jvm().awaitLine("Node pools are not scaled", LONG))
                     .contains("only 1 of the 3", second.address());
             assertThat(alone.jvm().output().all()).noneMatch(line -> line.contains(CALL));
             cluster.awaitReplicas(1, second, third);
@@ -154,7 +154,7 @@ class OneClusterIT {
                                 "what it does alone",
                                 LONG,
                                 line -> line.contains(number == 0 ? "Forms no cluster" : "This node is in no cluster")
-                                        || line.contains("Leaves the node pools alone")
+                                        || line.contains("Node pools are not scaled")
                                         || line.contains(CALL));
                 assertThat(again.jvm().output().all()).as(story).noneMatch(line -> line.contains(CALL));
                 hosts.firewall(number, Firewall.OPEN);

@@ -56,7 +56,7 @@ class EndpointLifeTest {
             assertThat(order.status()).isEqualTo(503);
             assertThat(order.error())
                     .isEqualTo(
-                            "no controller answered within 200ms; the order may have been carried out, and can be repeated");
+                            "no controller answered within 200ms; the command may have been carried out, and can be repeated");
         }
     }
 

@@ -188,7 +188,7 @@ class ManagementEndpointTest {
         assertThat(running.path("order").path("replicas").asInt()).isEqualTo(2);
         assertThat(Instant.parse(running.path("order").path("until").asText()))
                 .isBetween(Instant.now().plusSeconds(1_700), Instant.now().plusSeconds(1_800));
-        assertThat(running.path("reason").asText()).contains("scaled by hand");
+        assertThat(running.path("reason").asText()).contains("scaled manually");
 
         assertThat(node.post("/deployments/asleep/pause", "").status()).isEqualTo(200);
         JsonNode paused = node.get("/deployments/asleep").body();

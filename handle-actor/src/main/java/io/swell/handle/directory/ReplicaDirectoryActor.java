@@ -409,7 +409,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private String hintIfUnknown(String deployment) {
         return declared.contains(deployment)
-                ? "; this process's configuration declares it, but that of the controller's node counts: declare it there"
+                ? "; this process's configuration declares it, but that of the controller's node takes precedence: declare it there"
                         + " too, or run ./swell apply"
                 : NearestKey.near(deployment, declared)
                         .map(nearest -> " (nearest: " + nearest + ")")

@@ -205,6 +205,11 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     }
 
     private void logEnd(IOException why) {
-        getContext().getLog().error("Recording of load has ended. file={} why={}", file, why.toString());
+        getContext()
+                .getLog()
+                .error(
+                        "Recording of load has ended. Remove the cause and restart the node to continue it. file={} why={}",
+                        file,
+                        why.toString());
     }
 }

@@ -38,7 +38,7 @@ final class Certificate {
                 context = read();
                 LOG.info("http uses the changed certificate file={}", chain);
             } catch (InvalidConfiguration e) {
-                LOG.error("The previous certificate stays in use: {}", e.getMessage());
+                LOG.error("The previous certificate stays in use until you correct its files: {}", e.getMessage());
             }
         }
         return context;

@@ -93,7 +93,8 @@ final class Borrowed implements AutoCloseable {
         connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
         if (!autoCommit) {
             if (mayBeInTransaction() && hasWritten()) {
-                LOG.warn("The pool handed out a connection with changes that nobody committed; they are rolled back.");
+                LOG.warn(
+                        "The pool handed out a connection with changes that nobody committed; they are rolled back. Commit before you return a connection to the pool.");
                 connection.rollback();
             }
             // Commits a transaction without changes, such as the one in which HikariCP has set the schema.

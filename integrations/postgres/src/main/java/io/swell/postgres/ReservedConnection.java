@@ -68,7 +68,9 @@ final class ReservedConnection {
         for (String property : List.of("MaximumPoolSize", "MaxActive", "MaxTotal")) {
             try {
                 if (pool.getClass().getMethod("get" + property).invoke(pool) instanceof Integer size && size == 1) {
-                    LOG.warn("{} is 1, so a job that holds the connection for a lease may run twice.", property);
+                    LOG.warn(
+                            "{} is 1, so a job that holds the connection for a lease may run twice. Allow at least 2 connections.",
+                            property);
                     return true;
                 }
             } catch (ReflectiveOperationException e) {

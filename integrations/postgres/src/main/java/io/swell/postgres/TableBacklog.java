@@ -75,7 +75,10 @@ final class TableBacklog {
             rows += last;
         } while (last > 0 && rows < MOST_GIVEN_UP);
         if (rows > 0) {
-            LOG.warn("Jobs have no attempt left and are dead. table={} jobs={}", table.name(), rows);
+            LOG.warn(
+                    "Jobs have no attempt left and are dead. Read their column error; docs/workers.md says how to run them again. table={} jobs={}",
+                    table.name(),
+                    rows);
         }
         return rows > 0;
     }

@@ -224,7 +224,9 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
             List<?> fields = (List<?>) entry.get(2);
             Delivery job = new Delivery(new StreamEntryID(text(entry.get(0))), strings(fields), number(entry.get(1)));
             if (fields.isEmpty()) {
-                LOG.warn("An entry was trimmed or deleted before it was done. job={}", nameOf(job));
+                LOG.warn(
+                        "An entry was trimmed or deleted before it was done. Trim the stream less. job={}",
+                        nameOf(job));
             } else if (job.attempt > maxAttempts) {
                 giveUpAfterCrash(job, fields);
             } else {
@@ -245,7 +247,9 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
     private void giveUpAfterCrash(Delivery job, List<?> fields) {
         try {
             giveUp(job, fields, "attempt " + maxAttempts + " ended without a result: its node died or lost the lease");
-            LOG.warn("A job has no attempt left and is dead. job={}", nameOf(job));
+            LOG.warn(
+                    "A job has no attempt left and is dead. Remove the cause, then call retryDead(). job={}",
+                    nameOf(job));
         } catch (JedisException e) {
             LOG.warn(
                     "Cannot store a dead job; trying again after a lease. job={} cause={}",

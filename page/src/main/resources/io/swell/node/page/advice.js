@@ -19,7 +19,7 @@ export function advice(name, chosen) {
   const button = h("button", { type: "button", class: "suggest", onclick: search }, "Suggest");
 
   async function search() {
-    const note = h("p", { class: "exact" }, "Playing other settings…");
+    const note = h("p", { class: "exact" }, "Simulating other settings…");
     button.disabled = true;
     fill(element, note);
     try {

@@ -29,7 +29,6 @@ import { clock, minute, number } from "./format.js";
  * @template {string} Name
  * @typedef {object} More
  * @property {(value: number) => string} [format] format of its scale
- * @property {boolean} [whole] whether values are whole numbers
  * @property {number[]} [steps] possible distances between the lines of its scale
  * @property {Name[]} [keys] the lines, in the order of the key
  */
@@ -234,7 +233,7 @@ class Chart {
         },
         scales: {
           x: { time: false, auto: false },
-          y: { range: (_plot, _least, most) => [0, Math.max(this.more.whole ? 1 : 0, (most || 1) * 1.08)] },
+          y: { range: (_plot, _least, most) => [0, Math.max(this.more.steps?.[0] ?? 0, (most || 1) * 1.08)] },
         },
         axes: [
           {
@@ -254,7 +253,7 @@ class Chart {
             side: 1,
             size: 46,
             gap: 6,
-            space: 34,
+            space: this.height < 100 ? 24 : 34, // a low chart still gets one line above zero
             ...(this.more.steps ? { incrs: this.more.steps } : {}),
             values: (_plot, splits) => splits.map((value) => (this.more.format ?? number)(value)),
           },

@@ -71,7 +71,7 @@ export function deployment(name) {
   let chosen = null;
 
   const load = stack.add(
-    "Requests at once",
+    "Ongoing requests",
     190,
     {
       capacity: { label: "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
@@ -94,7 +94,7 @@ export function deployment(name) {
     90,
     {
       p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
-      promised: { label: "promised", color: "--text", dash: [5, 4], rare: true },
+      promised: { label: "goal", color: "--text", dash: [5, 4], rare: true },
       p50: { label: "half within", color: "--load" },
     },
     {
@@ -114,7 +114,6 @@ export function deployment(name) {
       whatIf: { label: "what if", color: "--what-if", rare: true },
     },
     {
-      whole: true,
       steps: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 50_000],
       keys: ["running", "target", "starting", "draining", "whatIf"],
     },

@@ -66,24 +66,19 @@ export function withinSlots(history, slots) {
 }
 
 /**
- * The target in each step. The history has its mean, which is no whole number where the target changed; there, the last
- * decision counts.
+ * The target at the end of each step. The history has only means of samples, which lag behind a change and would draw steps that
+ * nobody decided. So they are used only for the time before the oldest known decision.
  *
  * @param {History} history
  * @param {import("./types.js").Decision[]} changes oldest first
  * @returns {Column}
  */
 export function targets(history, changes) {
-  const target = [...history.target];
-  for (const decision of changes) {
-    const at = Date.parse(decision.at) / 1000;
-    const next = history.at.findIndex((start) => start > at);
-    const i = (next === -1 ? history.at.length : next) - 1;
-    if (i >= 0 && target[i] !== null) {
-      target[i] = decision.after;
-    }
-  }
-  return target;
+  const latestFirst = changes.map(({ at, after }) => ({ at: Date.parse(at) / 1000, after })).reverse();
+  return history.target.map((mean, i) => {
+    const end = history.at[i + 1] ?? Infinity;
+    return mean === null ? null : (latestFirst.find((change) => change.at < end)?.after ?? mean);
+  });
 }
 
 /**

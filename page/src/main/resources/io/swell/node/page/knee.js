@@ -13,7 +13,7 @@ const BOTTOM = HEIGHT - 22;
 
 export function knee() {
   const plot = h("div");
-  const element = h("section", { class: "card knee", hidden: true }, h("h2", {}, "Answers per second"), plot);
+  const element = h("section", { class: "card knee", hidden: true }, h("h2", {}, "Throughput per second"), plot);
 
   /** @param {{answers: import("./types.js").Column, atOnce: import("./types.js").Column}} measured */
   function show(measured) {
@@ -35,15 +35,15 @@ export function knee() {
       plot,
       svg(
         "svg",
-        { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": "Answers per second against requests at once" },
+        { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": "Throughput against concurrency" },
         svg("path", { d: `M${LEFT} ${TOP}V${BOTTOM}H${RIGHT}` }),
         label(LEFT - 6, TOP + 4, "end", number(mostAnswers)),
         label(LEFT - 6, BOTTOM + 4, "end", "0"),
-        label((LEFT + RIGHT) / 2, HEIGHT - 5, "middle", "requests running at once"),
+        label((LEFT + RIGHT) / 2, HEIGHT - 5, "middle", "concurrent requests"),
         label(RIGHT + 6, HEIGHT - 5, "end", number(mostAtOnce)),
         svg("polyline", { points: [{ atOnce: 0, answers: 0 }, ...points].map((point) => `${x(point)},${y(point)}`).join(" ") }),
         ...points.map((point) =>
-          svg("circle", { cx: x(point), cy: y(point), r: 2.5 }, svg("title", {}, `${number(point.answers)} per second with ${number(point.atOnce)} at once`)),
+          svg("circle", { cx: x(point), cy: y(point), r: 2.5 }, svg("title", {}, `${number(point.answers)} per second at a concurrency of ${number(point.atOnce)}`)),
         ),
         now.atOnce > 0 && svg("circle", { class: "now", cx: x(now), cy: y(now), r: 4.5 }),
         now.atOnce > 0 && label(Math.min(x(now), RIGHT - 4), y(now) + (y(now) > BOTTOM - 25 ? -9 : 17), "middle", "now"),

@@ -153,7 +153,7 @@ function rowOf() {
         h(
           "label",
           { class: use.usedUp && "bad" },
-          `cpu ${number(use.cpu)} of ${number(use.processors)}${use.usedUp ? ", used up" : ""}`,
+          `cpu ${number(use.cpu)} of ${number(use.processors)}${saturation(use)}`,
           h("progress", { value: use.cpu, max: use.processors }),
         ),
       use && h("label", {}, `heap ${count(use.heapMib)} of ${count(use.maxHeapMib)} MiB`, h("progress", { value: use.heapMib, max: use.maxHeapMib })),
@@ -167,4 +167,16 @@ function rowOf() {
   }
 
   return { element, update };
+}
+
+/**
+ * A node can be short of CPU while it uses little, if other processes fill its machine.
+ *
+ * @param {{cpu: number, processors: number, usedUp: boolean}} use
+ */
+function saturation({ cpu, processors, usedUp }) {
+  if (!usedUp) {
+    return "";
+  }
+  return cpu < 0.75 * processors ? "; machine saturated by other processes" : ", saturated";
 }

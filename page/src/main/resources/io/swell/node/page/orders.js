@@ -48,7 +48,7 @@ export function orders(name) {
   function prepare(order) {
     kind = order;
     form.reset();
-    say(title, order === "scale" ? `Scale ${name} by hand` : `${LABELS[order]} the scaling of ${name}`);
+    say(title, order === "scale" ? `Scale ${name} manually` : `${LABELS[order]} the scaling of ${name}`);
     say(go, LABELS[order]);
     replicasLine.hidden = order !== "scale";
     replicas.disabled = order !== "scale";
@@ -120,5 +120,5 @@ export function orders(name) {
 /** @param {import("./types.js").Order} order */
 function sentence(order) {
   const until = order.until ? " until " + moment(order.until) : "";
-  return (order.kind === "paused" ? `Paused at ${count(order.replicas)}` : `Scaled by hand to ${count(order.replicas)}`) + until;
+  return (order.kind === "paused" ? `Paused at ${count(order.replicas)}` : `Scaled manually to ${count(order.replicas)}`) + until;
 }

@@ -11,7 +11,7 @@ import { draw, sparkline } from "./sparkline.js";
 const STATES = {
   trouble: "Replicas do not work or fit on no node",
   late: "Requests are late, fail, meet a bottleneck, or wait for more replicas than the target",
-  held: "Scaled or paused by hand",
+  held: "Scaled or paused manually",
   scaling: "Scaling",
   steady: "Steady",
   idle: "No replicas and no requests",
@@ -22,7 +22,7 @@ const FILTERS = {
   All: () => true,
   Attention: (row) => row.state === "trouble" || row.state === "late",
   Scaling: (row) => row.state === "scaling",
-  "By hand": (row) => row.order !== null,
+  Overridden: (row) => row.order !== null,
   Idle: (row) => row.state === "idle",
 };
 

@@ -85,7 +85,7 @@ function price(value) {
 export function saving(usage) {
   const { paid, fixedFleet, seconds, pricePerHour } = usage;
   const hours = fixed(paid.nodeSeconds / 3600, paid.nodeSeconds < 3600 ? 2 : 1);
-  const cost = `${hours} node-hours${pricePerHour > 0 ? " for " + price(paid.price) : ""} in ${duration(seconds)}`;
+  const cost = `${hours} node-hours${pricePerHour > 0 ? " at a price of " + price(paid.price) : ""} in ${duration(seconds)}`;
   if (fixedFleet.nodeSeconds === 0) {
     return cost + ".";
   }
@@ -151,10 +151,10 @@ function bill(usage) {
     h("tr", { class: "soft" }, h("th", {}, "Paid for"), h("td", {}, "Node-hours"), isPriced && h("td", {}, "Price"), h("td", {}, "Share")),
     ...largestFirst.slice(0, MOST_DEPLOYMENTS).map(([name, seconds]) => row("Replicas of " + name, seconds)),
     rest > 0 && row("Other replicas", rest),
-    row("Spare room", usage.spare),
+    row("Spare capacity", usage.spare),
     row("Starting", usage.starting),
     row("Draining", usage.draining),
-    row("Unusable room", usage.unusable),
+    row("Unusable capacity", usage.unusable),
     row("Total", all, "total"),
     fixedNodes(usage) > 0 && row("Fixed fleet of " + plural(fixedNodes(usage), "node"), usage.fixedFleet.nodeSeconds, "soft"),
   );

@@ -24,7 +24,7 @@ const COUNTED = {
   "refusals memory": "refused: caller's memory full",
   "refusals priority": "refused: displaced by a higher priority",
   "refusals deadline": "refused: too little time left",
-  "refusals retry_budget": "not retried: budget used up",
+  "refusals retry_budget": "not retried: retry budget exhausted",
   "keys hit": "× a key was in the cache",
   "keys miss": "× a key had to be loaded",
   "outliers failing": "× a failing replica avoided",

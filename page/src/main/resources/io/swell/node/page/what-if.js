@@ -19,7 +19,7 @@ export function whatIf(name, drawn) {
   const value = h("input", { "aria-label": "Value", required: true, size: 8, autocomplete: "off" });
   const policy = h("select", { "aria-label": "Policy", hidden: true });
   const was = h("span", { class: "was" });
-  const play = h("button", { class: "main" }, "Play it again");
+  const play = h("button", { class: "main" }, "Replay");
   const problem = h("p", { class: "problem", role: "alert" });
   const result = h("div", { class: "result", "aria-live": "polite" });
   const suggested = advice(name, replay);
@@ -151,7 +151,7 @@ function table({ seconds, lateAfter, ranReplicaSeconds, ranLate, configured, cha
     ["Replica-seconds", count(ranReplicaSeconds), (run) => ranged(run.replicaSeconds, run.replicaSecondsRange, count)],
     [`Requests that waited over ${duration(lateAfter)}`, ranLate === null ? "" : percent(ranLate), (run) => ranged(run.late, run.lateRange, percent)],
     ["Longest wait of 99 % of requests", "", (run) => [duration(run.waitP99)]],
-    ["Most replicas at once", "", (run) => [count(run.peak)]],
+    ["Peak replicas", "", (run) => [count(run.peak)]],
     ["Times scaled", "", (run) => [count(run.changes)]],
   ];
   const headings = [`Last ${duration(seconds)}`, "as it ran", "replayed", change];

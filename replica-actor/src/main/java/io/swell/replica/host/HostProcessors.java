@@ -103,7 +103,7 @@ final class HostProcessors {
         }
         if (logged.add(deployment)) {
             LOG.warn(
-                    "Threads wait long for a processor, so fewer requests begin at once; logged once. swell.replica-host.processor-guard turns this off. deployment={} atOnce={}",
+                    "CPU is saturated; limiting concurrent requests on this node. Raise the deployment's resources.cpu, or add nodes. Logged once; swell.replica-host.processor-guard turns this off. deployment={} atOnce={}",
                     deployment,
                     limit.getAsInt());
         }

@@ -111,7 +111,7 @@ public final class ReplicaLog {
 
     void stopOverran(Duration timeout) {
         LOGGER.warn(
-                "Handler did not stop in time; not waiting any longer. replica={} timeout={}",
+                "Handler did not stop in time; not waiting any longer. If it needs more time, raise graceful-shutdown-timeout. replica={} timeout={}",
                 source,
                 DurationText.of(timeout));
     }
@@ -130,7 +130,7 @@ public final class ReplicaLog {
 
     public void lowerTermRefused(Object order, Term highest, long refusedSoFar) {
         LOGGER.warn(
-                "Refused an order of a controller that was replaced. host={} order={} highestTerm={} refusedSoFar={}",
+                "Refused a command of a controller that was replaced. host={} order={} highestTerm={} refusedSoFar={}",
                 source,
                 order,
                 highest.number(),
@@ -151,11 +151,11 @@ public final class ReplicaLog {
     }
 
     public void startIgnored(Object replica, String why) {
-        LOGGER.info("Ignored an order to start a replica: {}. host={} replica={}", why, source, replica);
+        LOGGER.info("Ignored a command to start a replica: {}. host={} replica={}", why, source, replica);
     }
 
     public void replicaEndedUnasked(Object replica, String detail) {
-        LOGGER.warn("Replica ended without an order: {}. host={} replica={}", detail, source, replica);
+        LOGGER.warn("Replica stopped unexpectedly: {}. host={} replica={}", detail, source, replica);
     }
 
     public void lost(Object replica) {
@@ -175,7 +175,10 @@ public final class ReplicaLog {
     }
 
     public void drainsByItself(int replicas) {
-        LOGGER.warn("Host drains replicas that were not replaced elsewhere. host={} replicas={}", source, replicas);
+        LOGGER.warn(
+                "Host drains replicas that were not replaced elsewhere. Add capacity, or raise replacement-timeout if they start slowly. host={} replicas={}",
+                source,
+                replicas);
     }
 
     public void left(int remaining) {

@@ -72,7 +72,7 @@ public record Trust(String level, String sentence) {
         if (isUnchanged && missesLate) {
             return say(
                     NONE,
-                    "This load cannot tell: %.1f %% of the requests were late, but %.1f %% in the replay, which leaves out overloaded machines, full nodes, timeouts and manual orders.",
+                    "This load cannot tell: %.1f %% of the requests were late, but %.1f %% in the replay, which leaves out overloaded machines, full nodes, timeouts and overrides.",
                     100 * ranLate,
                     100 * replayed.late());
         }
@@ -93,7 +93,7 @@ public record Trust(String level, String sentence) {
         return new Trust(
                 NONE,
                 "This deployment has a bottleneck: " + diagnosis
-                        + ". A replay would promise answers that more replicas do not bring.");
+                        + ". A replay would promise throughput that more replicas do not bring.");
     }
 
     /** Whether figures about other settings mean anything. */

@@ -197,7 +197,7 @@ public final class ClusterSimulation {
             if (each.requests.queued() > 0) {
                 throw BadInput.of(
                         "swell.node-pools",
-                        "must have room for a replica of " + each.config.id() + ", whose requests never got one",
+                        "must have capacity for a replica of " + each.config.id() + ", whose requests never got one",
                         troubles.isEmpty()
                                 ? "no node for " + Packing.words(each.config.resources())
                                 : String.join("; ", troubles.values()));

@@ -208,10 +208,10 @@ class ReplayerTest {
 
     @Test
     void promisesNothingAtABottleneck() {
-        Replayer replayer = after(SECONDS).withBottleneck("answers stayed at 77/s");
+        Replayer replayer = after(SECONDS).withBottleneck("throughput stayed at 77/s");
 
         assertThat(trust(replayer).allowsFigures()).isFalse();
-        assertThat(trust(replayer).sentence()).contains("answers stayed at 77/s");
+        assertThat(trust(replayer).sentence()).contains("throughput stayed at 77/s");
         assertThat(new Advisor(replayer).advise().suggestions()).isEmpty();
     }
 

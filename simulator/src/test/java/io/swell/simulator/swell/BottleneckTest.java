@@ -126,7 +126,7 @@ class BottleneckTest {
         assertThat(stopping.targets(200, 550)).containsOnly(2, 3);
         assertThat(plain.endedAt / stopping.endedAt).isGreaterThan(0.99);
         assertThat(stopping.reasons)
-                .anyMatch(reason -> reason.contains("more replicas brought no more answers (stop-at-bottleneck)"));
+                .anyMatch(reason -> reason.contains("more replicas did not raise the throughput (stop-at-bottleneck)"));
     }
 
     @Test
@@ -220,7 +220,7 @@ class BottleneckTest {
 
         assertThat(stopping.diagnosisChanges).isEmpty();
         assertThat(stopping.reasons)
-                .filteredOn(reason -> reason.contains("tries whether fewer"))
+                .filteredOn(reason -> reason.contains("testing whether fewer"))
                 .hasSize(1);
         assertThat(stopping.endedAt - plain.endedAt).isLessThan(10);
     }

@@ -150,7 +150,7 @@ final class JobSlots<J> {
                 lossesLogged
                         .next(System.nanoTime())
                         .ifPresent(leftOut -> LOG.warn(
-                                "A job has lost its lease and is interrupted. replica={} job={} lossesNotLogged={}",
+                                "A job has lost its lease and is interrupted. If this recurs, look for long pauses of this node, or lengthen the lease. replica={} job={} lossesNotLogged={}",
                                 site.replica(),
                                 nameOf(lost.job()),
                                 leftOut));

@@ -49,7 +49,9 @@ final class Leases<J> {
             return held.stream().filter(each -> lost.contains(each.job)).toList();
         } catch (Throwable e) {
             if (renewals.failed(e, System.nanoTime())) {
-                UserCalls.LOG.warn("Cannot renew leases; running jobs may run twice. cause={}", Failures.rootCause(e));
+                UserCalls.LOG.warn(
+                        "Cannot renew leases; running jobs may run twice. Check the connection to the queue's server. cause={}",
+                        Failures.rootCause(e));
             }
             return List.of();
         }

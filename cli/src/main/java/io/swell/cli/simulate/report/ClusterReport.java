@@ -145,10 +145,10 @@ public final class ClusterReport {
         TextTable table = new TextTable("paid for", ">node-hours", ">share");
         use(table, "work of the replicas", work());
         use(table, "reserve of the replicas", reserve());
-        use(table, "spare room", sum(Usage::spare));
+        use(table, "spare capacity", sum(Usage::spare));
         use(table, "starting", sum(Usage::starting));
         use(table, "draining", sum(Usage::draining));
-        use(table, "unusable room", sum(Usage::unusable));
+        use(table, "unusable capacity", sum(Usage::unusable));
         use(table, "controllers", costs.controllers().nodeSeconds());
         use(table, "total", costs.swell().bill().nodeSeconds());
         return table.lines();

@@ -200,7 +200,7 @@ public final class AdaptiveSizing {
     }
 
     /**
-     * For example "sized for 53 requests at once, the peak of the last hour plus a reserve of 7; a replica starts in 12 s;
+     * For example "sized for 53 concurrent requests, the peak of the last hour plus a reserve of 7; a replica starts in 12 s;
      * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
      */
     public String sentence() {
@@ -211,7 +211,7 @@ public final class AdaptiveSizing {
         String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
         return String.format(
                 Locale.ROOT,
-                "sized for %.0f %s at once, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
+                "sized for %.0f concurrent %s, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
                 level,
                 Math.round(level) == 1 ? "request" : "requests",
                 isSpending ? "load of the last 2 min" : peak,

@@ -57,7 +57,8 @@ public record CanaryVerdict(State state, String why) {
     public CanaryVerdict withShortage(String shortage) {
         return shortage.isEmpty()
                 ? this
-                : new CanaryVerdict(state, "no host has room for a replica with the new configuration: " + shortage);
+                : new CanaryVerdict(
+                        state, "no host has capacity for a replica with the new configuration: " + shortage);
     }
 
     private static String share(Calls calls) {

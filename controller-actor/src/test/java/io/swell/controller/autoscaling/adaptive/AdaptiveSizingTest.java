@@ -115,7 +115,7 @@ class AdaptiveSizingTest {
 
         assertThat(played.sizing.sentence())
                 .matches(
-                        "sized for \\d\\d requests at once, the (highest forecast of the last 2 min|peak of the last hour)( plus a reserve of \\d+)?;"
+                        "sized for \\d\\d concurrent requests, the (highest forecast of the last 2 min|peak of the last hour)( plus a reserve of \\d+)?;"
                                 + " a replica starts in \\d+ s; 0\\.\\d % waited longer than slo\\.wait since the start, 1\\.0 % may");
     }
 

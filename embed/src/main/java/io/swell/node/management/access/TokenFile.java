@@ -106,7 +106,9 @@ public final class TokenFile {
         } catch (InvalidConfiguration e) {
             String latest = String.valueOf(e.getMessage());
             if (!latest.equals(loggedProblem)) {
-                LOG.error("The previous tokens stay valid: {}", latest.replace("\n", "; "));
+                LOG.error(
+                        "The previous tokens stay valid until you correct the token file: {}",
+                        latest.replace("\n", "; "));
             }
             loggedProblem = latest;
         }

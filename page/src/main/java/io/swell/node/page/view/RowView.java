@@ -40,7 +40,7 @@ public record RowView(
         LATE,
         /** Starts or drains replicas. */
         SCALING,
-        /** Scaled or paused by hand. */
+        /** Scaled or paused manually. */
         HELD,
         STEADY,
         /** Has no replicas and no requests. */
