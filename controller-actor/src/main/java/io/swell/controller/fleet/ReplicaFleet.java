@@ -45,7 +45,7 @@ public final class ReplicaFleet {
     private final DeploymentReconciler reconciler;
     private final Observations observations;
     private final Set<DeploymentId> forgoing = new HashSet<>();
-    private int nodesBeforeMoves;
+    
     private long hostNews;
     private boolean began;
     private long latestMicros;
@@ -377,7 +377,7 @@ public final class ReplicaFleet {
     private boolean spread() {
         if (spreading.dueMicros() <= latestMicros) {
             spreading.start(deployments());
-            nodesBeforeMoves = nodeDemand().wanted();
+            
         }
         boolean begun = false;
         while (spreading.hasNext(hosts.replicas())) {
@@ -488,27 +488,29 @@ public final class ReplicaFleet {
         return state == null || FleetView.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
-    /**
-     * Number of hosts needed for all replicas, including those for which there is no room. Until all hosts have reported it is
-     * the number of members, and replicas that are being spread do not count twice: an outside scaler would act on either.
-     */
-    public NodeDemand nodeDemand() {
-        List<DeploymentState> lacking =
-                attention.unplaced().stream().sorted().map(this::state).toList();
-        NodeDemand demand = NodeDemand.of(
-                hosts.all(),
-                lacking.stream()
-                        .filter(deployment -> deployment.misfit().isEmpty())
-                        .map(deployment -> new NodeDemand.Unplaced(
-                                deployment.reserved(deployment.template()), deployment.pending()))
-                        .toList());
-        if (!isComplete() || deployments.values().stream().anyMatch(each -> each.isDeployed() && !each.hasTarget())) {
-            return new NodeDemand(demand.present(), Math.max(1, hosts.members()));
-        }
-        if (!lacking.isEmpty()) {
-            return new NodeDemand(demand.present(), Math.max(1, demand.wanted()));
-        }
-        return spreading.isUnderWay() ? new NodeDemand(demand.present(), nodesBeforeMoves) : demand;
+    /** The replicas that a deployment should have, without those that were {@link #forgoUnneeded given up}. */
+    public int target(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null ? 0 : state.target();
+    }
+
+    public boolean hasAllTargets() {
+        return deployments.values().stream().allMatch(each -> !each.isDeployed() || each.hasTarget());
+    }
+
+    /** Whether replicas are being moved to hosts that have joined. */
+    public boolean isSpreading() {
+        return spreading.isUnderWay();
+    }
+
+    /** Hosts that have reported or are expected to. */
+    public int members() {
+        return hosts.members();
+    }
+
+    /** Hosts that have reported and do not leave. */
+    public int stayingHosts() {
+        return (int) hosts.all().stream().filter(host -> !host.isLeaving()).count();
     }
 
     /** Replicas that run or start, which a new controller adopts as target. */

@@ -72,6 +72,28 @@ final class Consolidation {
         return reasons.getOrDefault(host, "");
     }
 
+    /**
+     * Nodes that the pool's replicas and its spare room need.
+     *
+     * @param countsMoves whether nodes that must first be emptied count as gone. Swell empties none for another autoscaler, which would then
+     *     see no reason to add the node that a pending replica waits for
+     */
+    int nodesWanted(Pool pool, boolean countsMoves) {
+        Layout.Growth growth = layout.growth(pool);
+        long staying = pool.hosts().stream()
+                        .filter(host -> !host.reachable() && host.serves())
+                        .count()
+                + layout.open.stream().filter(room -> room.pool == pool).count()
+                + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
+                - surplus(pool).stream().filter(node -> countsMoves || !node.host().serves()).count();
+        return (int) staying
+                + growth.coming.size()
+                + growth.doubtful.size()
+                - growth.unneededOrders()
+                + growth.added.size()
+                + growth.denied.size();
+    }
+
     /** Whether replicas are about to move. */
     boolean moves() {
         return surplus.values().stream().flatMap(List::stream).anyMatch(node -> !node.destinations()

@@ -7,7 +7,7 @@ import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.NodeDemand;
+
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
@@ -204,7 +204,10 @@ public final class NodeScaler {
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */
     public NodeDemand nodeDemand(long nowMicros) {
-        NodeDemand demand = fleet.nodeDemand();
+        if (planner.hasPools()) {
+            return new NodeDemand(fleet.stayingHosts(), fleet.stayingHosts()); // each pool has a number of its own
+        }
+        NodeDemand demand = NodeDemand.of(fleet, nowMicros);
         if (demand.wanted() > 0) {
             return demand;
         }

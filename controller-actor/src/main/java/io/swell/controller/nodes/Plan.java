@@ -57,21 +57,8 @@ record Plan(
                         .toList());
     }
 
-    /** Nodes that the pool's replicas and its spare room need. */
-    int wanted(Pool pool) {
-        Growth growth = layout.growth(pool);
-        long staying = pool.hosts().stream()
-                        .filter(host -> !host.reachable() && host.serves())
-                        .count()
-                + layout.open.stream().filter(room -> room.pool == pool).count()
-                + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
-                - consolidation.surplus(pool).size();
-        return (int) staying
-                + growth.coming.size()
-                + growth.doubtful.size()
-                - growth.unneededOrders()
-                + growth.added.size()
-                + growth.denied.size();
+    private int wanted(Pool pool) {
+        return consolidation.nodesWanted(pool, pool.isOwn() || layout.growth(pool).denied.isEmpty());
     }
 
     private PoolStatus status(Pool pool, int mostNodes) {

@@ -1,5 +1,9 @@
 package io.swell.controller.nodes;
 
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
@@ -25,6 +29,9 @@ final class Pool {
 
     /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */
     private static final Map<String, Double> UNKNOWN = Map.of("cpu", 1e18, "memory", 1e18);
+
+    /** A pool must declare some resource, but a node outside pools may offer none. */
+    private static final ResourceAmounts NEXT_TO_NOTHING = new ResourceAmounts(Map.of("cpu", 1e-6));
 
     /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
     private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
@@ -64,6 +71,29 @@ final class Pool {
         this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), roster, backoff);
         this.retirements = new Retirements(this, new Roll(config));
         this.size = declaredOver(UNKNOWN);
+    }
+
+    /** The pool that these nodes of one size would be, if another autoscaler sized it. */
+    static Pool impliedBy(List<HostState> members, long now) {
+        HostState first = members.get(0);
+        Duration unused = Duration.ofMinutes(1);
+        Pool pool = new Pool(new NodePoolConfig(
+                first.node().pool(),
+                "external",
+                ConfigFactory.empty(),
+                first.resources().amounts().isEmpty() ? NEXT_TO_NOTHING : first.resources(),
+                0,
+                0,
+                OptionalInt.of(0),
+                Optional.empty(),
+                0,
+                unused,
+                unused,
+                unused,
+                unused));
+        pool.managedBy = "another autoscaler";
+        pool.observe(members, now);
+        return pool;
     }
 
     void reconfigure(NodePoolConfig changed) {

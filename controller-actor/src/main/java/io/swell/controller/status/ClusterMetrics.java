@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
-import io.swell.controller.fleet.NodeDemand;
+import io.swell.controller.nodes.NodeDemand;
 import io.swell.controller.load.ProcessView;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.nodes.NodeDemand;
 import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,10 +26,10 @@ class NodesWantedTest {
         scene.deploy("1", 10);
         scene.settleAndProgress();
         need(scene, 10);
-        assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(3);
+        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(3);
 
         need(scene, 1);
-        assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(1);
+        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
         assertThat(scene.running()).as("those that run have their delay").isEqualTo(4);
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.HEALTHY);
         assertThat(scene.view().detail())
@@ -58,7 +59,7 @@ class NodesWantedTest {
         scene.expectAll();
         scene.report(scene.host("a"));
 
-        assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(2);
+        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(2);
     }
 
     @Test
@@ -70,7 +71,7 @@ class NodesWantedTest {
         scene.fleet.setTarget(ID, 2);
         for (int plain = 0; plain < 4; plain++) {
             scene.settleAndProgress();
-            assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(2);
+            assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(2);
             scene.report(scene.addHost("plain" + plain, cpu(4)));
         }
     }
@@ -82,7 +83,7 @@ class NodesWantedTest {
         scene.fleet.setTarget(ID, 1);
         scene.settle();
 
-        assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(1);
+        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
     }
 
     @Test
@@ -94,11 +95,33 @@ class NodesWantedTest {
         scene.seconds(61);
         for (int step = 0; step < 8; step++) {
             scene.settle();
-            assertThat(scene.fleet.nodeDemand().wanted()).isEqualTo(1);
+            assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
             if (!scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING)) {
                 scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
             }
         }
         assertThat(scene.on("b")).hasSize(2);
+    }
+
+    @Test
+    void isNotZeroWhileTheLastReplicaDrains() {
+        Scene scene = Scene.with("a");
+        scene.deploy("1", 1);
+        scene.settleAndProgress();
+        scene.fleet.setTarget(ID, 0);
+        scene.settle();
+
+        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(1, 1));
+        scene.settleAndProgress();
+        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(1, 0));
+    }
+
+    @Test
+    void isOneIfNoNodeIsKnown() {
+        Scene scene = Scene.with();
+        scene.deploy("1", 50);
+        scene.settle();
+
+        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(0, 1));
     }
 }

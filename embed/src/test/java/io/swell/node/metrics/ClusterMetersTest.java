@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
-import io.swell.controller.fleet.NodeDemand;
+import io.swell.controller.nodes.NodeDemand;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
