@@ -130,24 +130,8 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 heard,
                 term -> Behaviors.setup(context -> {
                     SavedTexts saved = new SavedTexts(context.getSystem(), term);
-                    Recall recall = new Recall(context, saved, !heard.equals(Term.NONE));
-                    Supplier<Behavior<ControllerCommand>> deploy = () -> {
-                        Duration interval = saved.reportInterval()
-                                .filter(kept -> !ChangeJudge.isTooLong(
-                                        kept, settings.controller().reportExpiry()))
-                                .orElse(settings.metricsPusher().interval());
-                        AppliedDeployments deployments =
-                                new AppliedDeployments(settings.deployments(), saved.applied(), interval);
-                        if (!settings.nodePools().isEmpty()) {
-                            recall.nodePools();
-                        }
-                        return recall.policies(
-                                deployments.deployed(),
-                                () -> Behaviors.withTimers(timers -> new ControllerActor(
-                                        context, timers, deployments, saved, settings, nanoTime, wallMillis, random)));
-                    };
-                    return recall.shards(Kind.TARGET, () -> recall.shards(Kind.APPLIED, deploy));
-                }));
+                    return ControllerRecall.then(context, saved, settings, !heard.equals(Term.NONE), deployments -> Behaviors.withTimers(timers -> new ControllerActor(context, timers, deployments, saved, settings, nanoTime, wallMillis, random)));
+}));
     }
 
     private ControllerActor(
@@ -210,7 +194,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             membership.joined(present, false);
         }
         Recall.watch(context, deployments.deployed());
-        logRecalled(deployments.overFile(), deployments.unusable());
+        
         deployer.deployAll(nowMicros);
         trials.update();
         arm(nowMicros);
@@ -316,7 +300,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                         "Another node has newer {} than this controller; reading the saved state again. entries={} first={}",
                         changed.kind().inWords(),
                         newer.size(),
-                        firstTen(newer));
+                        ControllerRecall.firstTen(newer));
         return beginAgain(term);
     }
 
@@ -516,28 +500,5 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private long nowMicros() {
         return nanoTime.getAsLong() / 1_000;
-    }
-
-    private void logRecalled(List<DeploymentId> overFile, List<DeploymentId> unusable) {
-        if (!overFile.isEmpty()) {
-            getContext()
-                    .getLog()
-                    .info(
-                            "Applied configurations replace those in this node's file. deployments={} first={}",
-                            overFile.size(),
-                            firstTen(overFile));
-        }
-        if (!unusable.isEmpty()) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "Cannot read some applied configurations; using this node's file. Apply them again. deployments={} first={}",
-                            unusable.size(),
-                            firstTen(unusable));
-        }
-    }
-
-    private static List<?> firstTen(List<?> names) {
-        return names.subList(0, Math.min(10, names.size()));
     }
 }

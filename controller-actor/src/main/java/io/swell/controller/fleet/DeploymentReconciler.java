@@ -203,7 +203,7 @@ final class DeploymentReconciler {
     void drainAndTry(DeploymentState deployment, long now) {
         if (isPlaced(deployment)) {
             drainUnneeded(deployment, now);
-            meetTrial(deployment, now);
+            deployment.trial().ifPresent(trial -> meetTrial(deployment, trial, now));
         }
     }
 
@@ -220,7 +220,7 @@ final class DeploymentReconciler {
                 && !deployment.knowsHowBusy(now, timing.orderTimeoutMicros())) {
             return;
         }
-        deployment.endInquiry();
+        deployment.inquiry().end();
         retire(
                 deployment,
                 RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
@@ -242,11 +242,8 @@ final class DeploymentReconciler {
     }
 
     /** A configuration on trial that failed once is not started again; the trial ends. */
-    private void meetTrial(DeploymentState deployment, long now) {
-        ReplicaTemplate tried = deployment.tried();
-        if (tried == null) {
-            return;
-        }
+    private void meetTrial(DeploymentState deployment, ReplicaTrial trial, long now) {
+ ReplicaTemplate tried = trial.template();
         List<Replica> serving = deployment.replicas(replica -> deployment.isTried(replica)
                 && replica.isServing()
                 && !replica.host().isVacated());
@@ -254,17 +251,17 @@ final class DeploymentReconciler {
                 deployment,
                 deployment.replicas(replica -> deployment.isTried(replica)
                         && replica.isServing()
-                        && (replica.host().isVacated() || serving.indexOf(replica) >= deployment.triedReplicas())),
+                        && (replica.host().isVacated() || serving.indexOf(replica) >= trial.replicas())),
                 "it is tried with fewer replicas",
                 now);
-        deployment.setTrialShortage("");
+        trial.setShortage("");
         Placement placement = placement(deployment, tried, now);
         for (int i = serving.size();
-                i < deployment.triedReplicas() && deployment.trialTrouble().isEmpty();
+                i < trial.replicas() && trial.trouble().isEmpty();
                 i++) {
             Optional<Host> host = placement.choose();
             if (host.isEmpty()) {
-                deployment.setTrialShortage(placement.shortage());
+                trial.setShortage(placement.shortage());
                 return;
             }
             deployment.add(newReplica(deployment, tried, host.get(), now));

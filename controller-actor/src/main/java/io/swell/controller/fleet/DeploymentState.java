@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.bottleneck.ProcessorUse;
@@ -29,20 +30,16 @@ final class DeploymentState {
     private final Attention attention;
     private final StartBackoff backoff;
     private final Hang hang = new Hang();
+ private final BusyInquiry inquiry = new BusyInquiry();
     private final Reconfiguration reconfiguration = new Reconfiguration();
     private final List<Replica> replicas = new ArrayList<>(1);
     private @Nullable ReplicaTemplate wanted;
     /** Templates of other versions that replicas may have; usually none. */
     private List<ReplicaTemplate> older = List.of();
 
-    /** The template on trial, of which some replicas run beside those of the target; null for none. */
-    private @Nullable ReplicaTemplate tried;
+    private @Nullable ReplicaTrial trial;
 
-    private int triedReplicas;
-    private String trialTrouble = "";
-    private String trialShortage = "";
-
-    /** A replica beyond the target that will replace another one. */
+/** A replica beyond the target that will replace another one. */
     private @Nullable Replica mover;
 
     private int target = UNSET;
@@ -57,9 +54,6 @@ final class DeploymentState {
     private String shortage = "";
     private String misfit = "";
     private int roomOwed;
-
-    /** When hosts were asked to count requests. They do not report that by themselves: it changes with every request. */
-    private long askedMicros = Micros.NEVER;
 
     DeploymentState(DeploymentId id, Attention attention, StartBackoff backoff) {
         this.id = id;
@@ -98,65 +92,45 @@ final class DeploymentState {
     }
 
     private Stream<ReplicaTemplate> templates() {
-        return Stream.of(Stream.ofNullable(wanted), Stream.ofNullable(tried), older.stream())
+        return Stream.of(Stream.ofNullable(wanted), Stream.ofNullable(tried()), older.stream())
                 .flatMap(each -> each);
     }
 
     /** Runs some replicas of another version beside those of the target. */
     void tryOut(ReplicaTemplate template, int count) {
-        if (!template.equals(tried)) {
-            trialTrouble = "";
+        if (trial == null || !template.equals(trial.template())) {
+            trial = new ReplicaTrial(template);
         }
-        tried = template;
-        triedReplicas = count;
+        trial.setReplicas(count);
     }
 
-    /** Replicas of the version on trial are outdated from now on, unless it was deployed. */
+/** Replicas of the version on trial are outdated from now on, unless it was deployed. */
     void endTrial() {
+ ReplicaTemplate tried = tried();
         if (tried != null) {
             if (!tried.equals(wanted)) {
                 reconfiguration.reject(tried.version());
             }
             older = templates().filter(known -> !known.equals(wanted)).toList();
-            tried = null;
-            triedReplicas = 0;
+            trial = null;
         }
+    }
+
+    Optional<ReplicaTrial> trial() {
+        return Optional.ofNullable(trial);
     }
 
     /** Null without a trial. */
     @Nullable
     ReplicaTemplate tried() {
-        return tried;
-    }
-
-    int triedReplicas() {
-        return triedReplicas;
+        return trial == null ? null : trial.template();
     }
 
     boolean isTried(Replica replica) {
-        return tried != null && tried.version().equals(replica.version());
+        return trial != null && trial.template().version().equals(replica.version());
     }
 
-    /** A replica on trial did not start, or ended by itself. */
-    void trialFailed(String why) {
-        trialTrouble = why;
-    }
-
-    /** Empty if nothing went wrong. */
-    String trialTrouble() {
-        return trialTrouble;
-    }
-
-    /** Why no host has capacity for a replica on trial; empty if there is room. */
-    String trialShortage() {
-        return trialShortage;
-    }
-
-    void setTrialShortage(String why) {
-        trialShortage = why;
-    }
-
-    private boolean isInUse(String version) {
+private boolean isInUse(String version) {
         return replicas.stream().anyMatch(replica -> replica.version().equals(version));
     }
 
@@ -172,8 +146,8 @@ final class DeploymentState {
         endTrial();
         target = UNSET;
         forgone = 0;
-        endInquiry();
-        hang.end();
+        inquiry.end();
+ hang.end();
         setPending(0, "");
         backoff.reset();
     }
@@ -195,8 +169,7 @@ final class DeploymentState {
         if (wanted != null && wanted.version().equals(version)) {
             return wanted;
         }
-        if (tried != null && tried.version().equals(version)) {
-            return tried;
+        if (trial != null && trial.template().version().equals(version)) { return trial.template();
         }
         for (ReplicaTemplate known : older) {
             if (known.version().equals(version)) {
@@ -397,32 +370,14 @@ final class DeploymentState {
      * is planned again when they answer.
      */
     boolean knowsHowBusy(long now, long patienceMicros) {
-        List<Replica> running = replicas(Replica::isRunning);
-        if (!isInquiring()) {
-            askedMicros = now;
-            running.stream()
-                    .filter(replica -> replica.mayBeCountedSince(now))
-                    .forEach(replica -> attention.ask(replica.host().id(), id));
-        }
-        return now >= inquiryEndsMicros(patienceMicros)
-                || running.stream().noneMatch(replica -> replica.mayBeCountedSince(askedMicros));
+        return inquiry.isAnswered(replicas(Replica::isRunning), host -> attention.ask(host, id), now, patienceMicros);
     }
 
-    boolean isInquiring() {
-        return askedMicros != Micros.NEVER;
+    BusyInquiry inquiry() {
+        return inquiry;
     }
 
-    /** When replicas are chosen without the missing counts; never if nothing was asked. */
-    long inquiryEndsMicros(long patienceMicros) {
-        return Micros.after(askedMicros, patienceMicros);
-    }
-
-    /** The replicas to remove have been chosen, or none must be removed any more. */
-    void endInquiry() {
-        askedMicros = Micros.NEVER;
-    }
-
-    void addMover(Replica replica) {
+void addMover(Replica replica) {
         mover = replica;
         add(replica);
     }

@@ -170,11 +170,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 noteDoubts(deployment, hosts, doubts, now);
                 DeploymentId id = deployment.id();
                 demands.add(demand(deployment, needed.applyAsInt(id), hasOwnReserve.test(id), hosts, now));
-                ReplicaTemplate tried = deployment.tried();
-                if (tried != null) {
-                    demands.add(trial(deployment, tried));
-                }
-            }
+                deployment.trial().ifPresent(trial -> demands.add(demand(deployment, trial)));
+}
         }
         return new FleetSnapshot(
                 hosts.all().stream()
@@ -238,13 +235,14 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 hasOwnReserve);
     }
 
-    private static Demand trial(DeploymentState deployment, ReplicaTemplate tried) {
+    private static Demand demand(DeploymentState deployment, ReplicaTrial trial) {
+ ReplicaTemplate tried = trial.template();
         int placed = deployment.count(replica -> replica.isServing() && deployment.isTried(replica));
         return new Demand(
                 deployment.id(),
                 tried.version(),
                 deployment.reserved(tried),
-                deployment.triedReplicas(),
+                trial.replicas(),
                 placed,
                 0,
                 false,

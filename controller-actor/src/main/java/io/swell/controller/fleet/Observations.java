@@ -47,7 +47,7 @@ final class Observations {
         Replica replica = known == null ? adopt(deployment, host, observed, now) : known;
         if (observed.requestsAtRisk().isPresent()) {
             replica.counted(observed.requestsAtRisk().getAsInt(), now);
-            if (deployment.isInquiring()) {
+            if (deployment.inquiry().isOpen()) {
                 attention.touch(deployment.id());
             }
         }
@@ -74,7 +74,7 @@ final class Observations {
         attention.touch(deployment.id());
         attention.routingChanged(deployment.id());
         if (deployment.isTried(replica)) {
-            deployment.trialFailed(replica.flaw());
+            deployment.trial().orElseThrow().failed(replica.flaw());
             return;
         }
         if (!replica.flaw().isEmpty()
@@ -136,7 +136,7 @@ final class Observations {
         if (served
                 && deployment.isTried(replica)
                 && (phase == ReplicaPhase.START_FAILED || phase == ReplicaPhase.CRASHED)) {
-            deployment.trialFailed("on " + replica.host().id().address() + ": " + detail);
+            deployment.trial().orElseThrow().failed("on " + replica.host().id().address() + ": " + detail);
         }
         if (!served || phase == ReplicaPhase.STARTING || !counts(deployment, replica)) {
             return;

@@ -84,7 +84,8 @@ public final class ReplicaFleet {
     public void tryOut(DeploymentId deployment, ReplicaTemplate template, int replicas) {
         DeploymentState state = state(deployment);
         int serving = state.count(replica -> replica.isServing() && state.isTried(replica));
-        if (!template.equals(state.tried()) || replicas != state.triedReplicas() || serving < replicas) {
+        boolean isKnown = state.trial().filter(trial -> trial.template().equals(template) && trial.replicas() == replicas).isPresent();
+ if (!isKnown || serving < replicas) {
             state.tryOut(template, replicas);
             attention.touch(deployment);
         }
@@ -98,12 +99,12 @@ public final class ReplicaFleet {
 
     /** Why a replica that was tried failed; empty if none did. */
     public String trialTrouble(DeploymentId deployment) {
-        return state(deployment).trialTrouble();
+        return state(deployment).trial().map(ReplicaTrial::trouble).orElse("");
     }
 
     /** Why no host has capacity for a replica that is tried; empty if there is room. */
     public String trialShortage(DeploymentId deployment) {
-        return state(deployment).trialShortage();
+        return state(deployment).trial().map(ReplicaTrial::shortage).orElse("");
     }
 
     /** Running replicas of the version that is tried, in order of replica. */
@@ -395,7 +396,7 @@ public final class ReplicaFleet {
         deployment.dropReserved();
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
-        next = Math.min(next, deployment.inquiryEndsMicros(timing.orderTimeoutMicros()));
+        next = Math.min(next, deployment.inquiry().endsMicros(timing.orderTimeoutMicros()));
         next = Math.min(next, RollingUpdate.nextStuckMicros(deployment, latestMicros));
         attention.schedule(deployment.id(), Math.min(next, deployment.hang().overMicros()));
         if (spreading.isMoving(deployment.id()) && !deployment.isMoving() && deployment.isAtRest()) {

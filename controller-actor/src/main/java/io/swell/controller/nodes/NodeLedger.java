@@ -78,7 +78,7 @@ final class NodeLedger {
         countedMicros = now;
         pricePerHour = pool.config().pricePerHour();
         present = new Uses();
-        nodes = pool.problem().isEmpty() ? pool.roster.unfilled() : 0;
+        nodes = pool.problem().isEmpty() ? pool.roster.orders.size() : 0;
         present.starting = nodes;
         for (Entry entry : pool.roster.entries()) {
             if (entry.host() == null) {

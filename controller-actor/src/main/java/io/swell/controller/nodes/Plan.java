@@ -101,7 +101,7 @@ record Plan(
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
-            troubles.add(pool.roster.isStuck() ? "the provider does not launch the requested nodes" : "");
+            troubles.add(pool.roster.orders.areStuck() ? "the provider does not launch the requested nodes" : "");
         }
         troubles.add(unmatched(pool));
         if (!pool.retirements.roll.whyStopped().isEmpty()) {

@@ -290,7 +290,7 @@ final class Pool {
         boolean isListed = line.listing().isPresent()
                 || (!line.isSuspended()
                         && line.unlistedMicros(now) < Math.max(LISTING_PATIENCE_MICROS, startTimes.usualMicros()));
-        if (!isOwn() || !isListed || backoff.isPaused(now) || roster.isStuck()) {
+        if (!isOwn() || !isListed || backoff.isPaused(now) || roster.orders.areStuck()) {
             return 0;
         }
         int belowMaximum = mostNodes() - roster.total();

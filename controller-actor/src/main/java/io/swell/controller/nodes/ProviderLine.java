@@ -126,7 +126,7 @@ final class ProviderLine {
         }
         boolean mayRepeat = mayChange && now >= repeatMicros;
         boolean grows = mayChange && more > 0;
-        boolean cancels = mayRepeat && !grows && roster.toCancel() > 0 && !isPaused(Method.CANCEL, now);
+        boolean cancels = mayRepeat && !grows && roster.orders.toCancel() > 0 && !isPaused(Method.CANCEL, now);
         int size = Math.min(more, largestOrder);
         // Someone else may have lowered the count below the nodes that exist; raising it to their number would add
         // none.
@@ -137,7 +137,7 @@ final class ProviderLine {
                 : new Call(
                         pool,
                         grows ? OptionalInt.of(growTo) : OptionalInt.empty(),
-                        cancels ? OptionalInt.of(known.ordered() - roster.toCancel()) : OptionalInt.empty(),
+                        cancels ? OptionalInt.of(known.ordered() - roster.orders.toCancel()) : OptionalInt.empty(),
                         mayRepeat && !isPaused(Method.REMOVE, now) ? toRemove() : List.of(),
                         mayChange && !isPaused(Method.PROTECT, now) ? toProtect(now) : Map.of());
         if (call.equals(onlyList) && !grows && !cancels && now - answeredMicros < pollMicros) {
@@ -145,7 +145,7 @@ final class ProviderLine {
         }
         if (call.growTo().isPresent()) {
             orderSize = size;
-            roster.ordered(size, growTo, now);
+            roster.orders.placed(size, growTo, now);
         }
         underWay = call;
         return Optional.of(call);
@@ -191,7 +191,7 @@ final class ProviderLine {
             largestOrder = refused != null && orderSize > 1 ? orderSize / 2 : Integer.MAX_VALUE;
         }
         if (refused != null) {
-            roster.orderRefused(orderSize);
+            roster.orders.refused(orderSize);
             if (orderSize == 1) {
                 backoff.failed("requesting nodes failed: " + Roster.shortened(refused), now);
             }
@@ -209,7 +209,7 @@ final class ProviderLine {
             roster.listed(listed, now);
         });
         note(Method.LIST, true, answer, now);
-        note(Method.CANCEL, call.cancelTo().isPresent() || roster.toCancel() == 0, answer, now);
+        note(Method.CANCEL, call.cancelTo().isPresent() || roster.orders.toCancel() == 0, answer, now);
         note(Method.REMOVE, !call.remove().isEmpty() || toRemove().isEmpty(), answer, now);
         note(Method.PROTECT, !call.protect().isEmpty() || roster.entries().isEmpty(), answer, now);
     }

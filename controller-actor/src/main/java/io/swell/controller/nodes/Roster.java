@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.nodes.OpenOrders.Order;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.provider.NodeListing;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of one pool from their order to their end, from the provider's listing and the hosts' reports. A new controller
+ * The machines of one pool from the {@link OpenOrders order} that each fills to its end, from the provider's listing and the hosts' reports. A new controller
  * rebuilds it from these two, so nothing is ordered twice and nothing is forgotten.
  *
  * <pre>
@@ -49,8 +50,7 @@ final class Roster {
         ANONYMOUS
     }
 
-    /** @param isOwn whether this controller gave it, and so knows when */
-    private record Order(long micros, boolean isOwn) {}
+    
 
     /** @param node empty if the order never got one */
     record FailedStart(String node, String why) {}
@@ -145,25 +145,24 @@ final class Roster {
         }
     }
 
-    private final OrderBackoff backoff;
+    final OpenOrders orders = new OpenOrders();
+
+ private final OrderBackoff backoff;
     private final StartTimes startTimes;
     /** From the start of a process to its first report; a JVM takes some seconds. */
     private final StartTimes joinTimes = new StartTimes(4 * Times.SECOND);
 
     private final Map<String, Entry> entries = new TreeMap<>();
-    /** Orders for which no node is listed, oldest first. */
-    private final Deque<Order> unfilled = new ArrayDeque<>();
+    
 
     private final List<FailedStart> failedStarts = new ArrayList<>();
 
     private long timeoutMicros;
     private long lastJoinedMicros = Long.MIN_VALUE;
-    /** Orders without a node that the provider cannot fill, or that are overdue. */
-    private int stuck;
+    
 
     private boolean wasListed;
-    private int expectedOrdered;
-    private int toCancel;
+    
     private int unlisted;
 
     Roster(OrderBackoff backoff, StartTimes startTimes, long timeoutMicros) {
@@ -180,28 +179,15 @@ final class Roster {
         timeoutMicros = micros;
     }
 
-    /** The order may or may not have taken effect; the next listing will show. */
-    void orderRefused(int nodes) {
-        expectedOrdered -= nodes;
-    }
-
-    /** @param count that the provider is told */
-    void ordered(int nodes, int count, long now) {
-        expectedOrdered = count;
-        for (int i = 0; i < nodes; i++) {
-            unfilled.addLast(new Order(now, true));
-        }
-    }
-
-    /** Takes in a listing. A node that replaces one which never joined inherits its order, so that the timeout still comes. */
-    void listed(NodeListing listing, long now) {
+    /** Takes in a listing. */
+void listed(NodeListing listing, long now) {
         Map<String, NodeListing.Node> present = new HashMap<>();
         listing.nodes().forEach(node -> present.put(node.id(), node));
         Entry vanished = null;
         for (Entry entry : List.copyOf(entries.values())) {
             NodeListing.Node node = present.get(entry.id());
             if (entry.isComing() && entry.stage == Stage.ORDERED && (node == null || node.state() == State.ENDING)) {
-                unfilled.addFirst(new Order(entry.sinceMicros, entry.isOwn));
+                orders.reopen(new Order(entry.sinceMicros, entry.isOwn));
                 vanished = entry;
             }
             if (node == null) {
@@ -210,9 +196,8 @@ final class Roster {
             }
         }
         listing.nodes().forEach(node -> take(node, now));
-        int open = Math.max(0, listing.ordered() - live());
-        if (unfilled.size() - toCancel > open && listing.ordered() < expectedOrdered) {
-            String problem = vanished == null || vanished.lastProblem.isEmpty()
+        if (orders.match(listing.ordered(), live(), now)) {
+String problem = vanished == null || vanished.lastProblem.isEmpty()
                     ? shortened(listing.problem())
                     : vanished.lastProblem;
             String why = problem.isEmpty() ? "" : ": " + problem;
@@ -222,24 +207,13 @@ final class Roster {
                 failed(vanished.id(), "a node ended before it had joined" + why, now);
             }
         }
-        while (unfilled.size() > open) {
-            unfilled.removeFirst();
-            toCancel = Math.max(0, toCancel - 1);
-        }
-        while (unfilled.size() < open) {
-            unfilled.addLast(new Order(now, false));
-        }
-        toCancel = Math.min(toCancel, open);
-        stuck = Math.min(stuck, open);
-        expectedOrdered = listing.ordered();
         wasListed = true;
     }
 
     private void take(NodeListing.Node node, long now) {
         Entry entry = entries.get(node.id());
         if (entry == null) {
-            Order order = node.state() == State.ENDING ? null : unfilled.pollFirst();
-            entry = new Entry(node, order == null ? new Order(now, false) : order);
+            entry = new Entry(node, node.state() == State.ENDING ? new Order(now, false) : orders.fill(now));
             entry.ranBeforeThisController = !wasListed && entry.runs();
             entry.runsSinceMicros = now;
             entries.put(node.id(), entry);
@@ -388,14 +362,11 @@ final class Roster {
                 judge(entry, now);
             }
         }
-        stuck = problem.isEmpty() ? unfilledFor(startTimes.overdueMicros(), now) : unfilled.size();
-        if (stuck > 0) {
-            backoff.ranOut(startTimes.usualMicros(), now);
+        if (orders.doubtAfter(problem.isEmpty() ? startTimes.overdueMicros() : 0, now)) {
+backoff.ranOut(startTimes.usualMicros(), now);
         }
-        int timedOut = unfilledFor(timeoutMicros, now);
-        if (timedOut > toCancel) {
-            toCancel = timedOut;
-            failedStarts.add(new FailedStart(
+        if (orders.cancelAfter(timeoutMicros, now)) {
+failedStarts.add(new FailedStart(
                     "", "no node came within start-timeout" + (problem.isEmpty() ? "" : ": " + problem)));
         }
     }
@@ -418,12 +389,6 @@ final class Roster {
         }
     }
 
-    private int unfilledFor(long micros, long now) {
-        return (int) unfilled.stream()
-                .filter(order -> now - order.micros() >= micros)
-                .count();
-    }
-
     /** Gives each node that has no process in the cluster the whole timeout again. */
     void restartTimeouts(long now) {
         entries.values().stream().filter(entry -> entry.host == null).forEach(entry -> {
@@ -434,8 +399,7 @@ final class Roster {
 
     /** Takes back up to so many orders that are stuck. Others are left to come: their node may be about to join. */
     void withdrawStuck(int most) {
-        int cancelled = Math.min(most, Math.max(0, stuck - toCancel));
-        toCancel += cancelled;
+        int cancelled = orders.cancelStuck(most);
         entries.values().stream()
                 .filter(entry ->
                         entry.isComing() && !entry.runs() && !entry.problem().isEmpty())
@@ -445,7 +409,7 @@ final class Roster {
 
     /** Cancels the orders without a node that would take the pool above that size. */
     void limitTo(int nodes) {
-        toCancel = Math.max(toCancel, Math.min(unfilled.size(), live() + unfilled.size() - nodes));
+        orders.cancelAtLeast(live() + orders.size() - nodes);
     }
 
     /** The node's removal is decided. */
@@ -454,11 +418,6 @@ final class Roster {
         if (entry != null) {
             entry.isUnwanted = true;
         }
-    }
-
-    /** Orders without a node that are to be cancelled. */
-    int toCancel() {
-        return toCancel;
     }
 
     /** Null if the provider does not list it. */
@@ -472,24 +431,14 @@ final class Roster {
         return entries.values();
     }
 
-    /** Orders for which no node is listed. */
-    int unfilled() {
-        return unfilled.size();
-    }
-
-    /** Whether the provider has orders that it does not fill; another would only join them. */
-    boolean isStuck() {
-        return stuck > 0 || toCancel > 0;
-    }
-
     /** Nodes that are expected to join in time. */
     int coming() {
-        return unfilled.size() - Math.max(stuck, toCancel) + count(entry -> entry.isComing() && !entry.isDoubtful());
+        return orders.coming() + count(entry -> entry.isComing() && !entry.isDoubtful());
     }
 
     /** Nodes that may still join, but are not counted on. */
     int doubtful() {
-        return Math.max(0, stuck - toCancel) + count(Entry::isDoubtful);
+        return orders.doubtful() + count(Entry::isDoubtful);
     }
 
     /** Listed nodes that do not end. */
@@ -499,7 +448,7 @@ final class Roster {
 
     /** All that {@code max-nodes} limits. A member that is not listed yet fills an order. */
     int total() {
-        return entries.size() + Math.max(unfilled.size(), unlisted - presumed());
+        return entries.size() + Math.max(orders.size(), unlisted - presumed());
     }
 
     private int count(Predicate<Entry> which) {
