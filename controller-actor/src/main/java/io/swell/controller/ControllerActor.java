@@ -23,7 +23,6 @@ import io.swell.controller.deploy.DeploymentChanges.AnswersOverdue;
 import io.swell.controller.deploy.OperatorOrder;
 import io.swell.controller.deploy.PoolChanges;
 import io.swell.controller.deploy.applied.AppliedDeployments;
-import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.pace.TickSchedule;
@@ -34,7 +33,6 @@ import io.swell.controller.saved.TermAcquisition;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.shared.config.SwellSettings;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
@@ -60,11 +58,9 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.ServiceKeys;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -130,8 +126,14 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 heard,
                 term -> Behaviors.setup(context -> {
                     SavedTexts saved = new SavedTexts(context.getSystem(), term);
-                    return ControllerRecall.then(context, saved, settings, !heard.equals(Term.NONE), deployments -> Behaviors.withTimers(timers -> new ControllerActor(context, timers, deployments, saved, settings, nanoTime, wallMillis, random)));
-}));
+                    return ControllerRecall.then(
+                            context,
+                            saved,
+                            settings,
+                            !heard.equals(Term.NONE),
+                            deployments -> Behaviors.withTimers(timers -> new ControllerActor(
+                                    context, timers, deployments, saved, settings, nanoTime, wallMillis, random)));
+                }));
     }
 
     private ControllerActor(
@@ -194,7 +196,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             membership.joined(present, false);
         }
         Recall.watch(context, deployments.deployed());
-        
+
         deployer.deployAll(nowMicros);
         trials.update();
         arm(nowMicros);

@@ -35,7 +35,8 @@ final class ControllerRecall {
         Recall recall = new Recall(context, saved, isRepeated);
         Supplier<Behavior<ControllerCommand>> deploy = () -> {
             Duration interval = saved.reportInterval()
-                    .filter(kept -> !ChangeJudge.isTooLong(kept, settings.controller().reportExpiry()))
+                    .filter(kept ->
+                            !ChangeJudge.isTooLong(kept, settings.controller().reportExpiry()))
                     .orElse(settings.metricsPusher().interval());
             AppliedDeployments deployments = new AppliedDeployments(settings.deployments(), saved.applied(), interval);
             log(deployments, context.getLog());
@@ -50,11 +51,17 @@ final class ControllerRecall {
     private static void log(AppliedDeployments deployments, Logger log) {
         List<DeploymentId> overFile = deployments.overFile();
         if (!overFile.isEmpty()) {
-            log.info("Applied configurations replace those in this node's file. deployments={} first={}", overFile.size(), firstTen(overFile));
+            log.info(
+                    "Applied configurations replace those in this node's file. deployments={} first={}",
+                    overFile.size(),
+                    firstTen(overFile));
         }
         List<DeploymentId> unusable = deployments.unusable();
         if (!unusable.isEmpty()) {
-            log.warn("Cannot read some applied configurations; using this node's file. Apply them again. deployments={} first={}", unusable.size(), firstTen(unusable));
+            log.warn(
+                    "Cannot read some applied configurations; using this node's file. Apply them again. deployments={} first={}",
+                    unusable.size(),
+                    firstTen(unusable));
         }
     }
 

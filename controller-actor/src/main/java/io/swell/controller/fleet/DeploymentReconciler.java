@@ -243,7 +243,7 @@ final class DeploymentReconciler {
 
     /** A configuration on trial that failed once is not started again; the trial ends. */
     private void meetTrial(DeploymentState deployment, ReplicaTrial trial, long now) {
- ReplicaTemplate tried = trial.template();
+        ReplicaTemplate tried = trial.template();
         List<Replica> serving = deployment.replicas(replica -> deployment.isTried(replica)
                 && replica.isServing()
                 && !replica.host().isVacated());
@@ -256,9 +256,7 @@ final class DeploymentReconciler {
                 now);
         trial.setShortage("");
         Placement placement = placement(deployment, tried, now);
-        for (int i = serving.size();
-                i < trial.replicas() && trial.trouble().isEmpty();
-                i++) {
+        for (int i = serving.size(); i < trial.replicas() && trial.trouble().isEmpty(); i++) {
             Optional<Host> host = placement.choose();
             if (host.isEmpty()) {
                 trial.setShortage(placement.shortage());

@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.bottleneck.ProcessorUse;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class DeploymentState {
     private final Attention attention;
     private final StartBackoff backoff;
     private final Hang hang = new Hang();
- private final BusyInquiry inquiry = new BusyInquiry();
+    private final BusyInquiry inquiry = new BusyInquiry();
     private final Reconfiguration reconfiguration = new Reconfiguration();
     private final List<Replica> replicas = new ArrayList<>(1);
     private @Nullable ReplicaTemplate wanted;
@@ -39,7 +39,7 @@ final class DeploymentState {
 
     private @Nullable ReplicaTrial trial;
 
-/** A replica beyond the target that will replace another one. */
+    /** A replica beyond the target that will replace another one. */
     private @Nullable Replica mover;
 
     private int target = UNSET;
@@ -104,9 +104,9 @@ final class DeploymentState {
         trial.setReplicas(count);
     }
 
-/** Replicas of the version on trial are outdated from now on, unless it was deployed. */
+    /** Replicas of the version on trial are outdated from now on, unless it was deployed. */
     void endTrial() {
- ReplicaTemplate tried = tried();
+        ReplicaTemplate tried = tried();
         if (tried != null) {
             if (!tried.equals(wanted)) {
                 reconfiguration.reject(tried.version());
@@ -130,7 +130,7 @@ final class DeploymentState {
         return trial != null && trial.template().version().equals(replica.version());
     }
 
-private boolean isInUse(String version) {
+    private boolean isInUse(String version) {
         return replicas.stream().anyMatch(replica -> replica.version().equals(version));
     }
 
@@ -147,7 +147,7 @@ private boolean isInUse(String version) {
         target = UNSET;
         forgone = 0;
         inquiry.end();
- hang.end();
+        hang.end();
         setPending(0, "");
         backoff.reset();
     }
@@ -169,7 +169,8 @@ private boolean isInUse(String version) {
         if (wanted != null && wanted.version().equals(version)) {
             return wanted;
         }
-        if (trial != null && trial.template().version().equals(version)) { return trial.template();
+        if (trial != null && trial.template().version().equals(version)) {
+            return trial.template();
         }
         for (ReplicaTemplate known : older) {
             if (known.version().equals(version)) {
@@ -377,7 +378,7 @@ private boolean isInUse(String version) {
         return inquiry;
     }
 
-void addMover(Replica replica) {
+    void addMover(Replica replica) {
         mover = replica;
         add(replica);
     }
@@ -457,14 +458,14 @@ void addMover(Replica replica) {
         return count;
     }
 
-    /** Whether its replicas fail, as opposed to one having failed that is no longer needed. */
+    /**
+     * Whether its replicas fail, as opposed to one having failed that is no longer needed. Replicas that wait for their replacement count as
+     * running, or one old failure would call off every later move.
+     */
     boolean isFailing() {
         return !backoff.trouble().isEmpty()
                 && (backoff.quietAtMicros() != Micros.NEVER
-                        || count(replica -> replica.isRunning()
-                                        && isCurrent(replica)
-                                        && !replica.host().isVacated())
-                                < target());
+                        || count(replica -> replica.isRunning() && isCurrent(replica)) < target());
     }
 
     /** Whether further replicas are of use only on hosts with free processors. Replacements and trials take any room. */

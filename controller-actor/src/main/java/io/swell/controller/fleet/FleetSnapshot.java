@@ -171,7 +171,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 DeploymentId id = deployment.id();
                 demands.add(demand(deployment, needed.applyAsInt(id), hasOwnReserve.test(id), hosts, now));
                 deployment.trial().ifPresent(trial -> demands.add(demand(deployment, trial)));
-}
+            }
         }
         return new FleetSnapshot(
                 hosts.all().stream()
@@ -236,7 +236,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     private static Demand demand(DeploymentState deployment, ReplicaTrial trial) {
- ReplicaTemplate tried = trial.template();
+        ReplicaTemplate tried = trial.template();
         int placed = deployment.count(replica -> replica.isServing() && deployment.isTried(replica));
         return new Demand(
                 deployment.id(),

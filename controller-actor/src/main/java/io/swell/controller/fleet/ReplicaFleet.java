@@ -45,7 +45,7 @@ public final class ReplicaFleet {
     private final DeploymentReconciler reconciler;
     private final Observations observations;
     private final Set<DeploymentId> forgoing = new HashSet<>();
-    
+
     private long hostNews;
     private boolean began;
     private long latestMicros;
@@ -84,8 +84,10 @@ public final class ReplicaFleet {
     public void tryOut(DeploymentId deployment, ReplicaTemplate template, int replicas) {
         DeploymentState state = state(deployment);
         int serving = state.count(replica -> replica.isServing() && state.isTried(replica));
-        boolean isKnown = state.trial().filter(trial -> trial.template().equals(template) && trial.replicas() == replicas).isPresent();
- if (!isKnown || serving < replicas) {
+        boolean isKnown = state.trial()
+                .filter(trial -> trial.template().equals(template) && trial.replicas() == replicas)
+                .isPresent();
+        if (!isKnown || serving < replicas) {
             state.tryOut(template, replicas);
             attention.touch(deployment);
         }
@@ -378,7 +380,6 @@ public final class ReplicaFleet {
     private boolean spread() {
         if (spreading.dueMicros() <= latestMicros) {
             spreading.start(deployments());
-            
         }
         boolean begun = false;
         while (spreading.hasNext(hosts.replicas())) {

@@ -15,7 +15,9 @@ import java.util.Arrays;
  * left   = waiting + (arrival rate − present rate) × D   the backlog when the node comes, D seconds from now
  * </pre>
  *
- * Nodes are bought for the steady load, and for enough slots to do what is left within another D.
+ * Nodes are bought for the steady load, and for enough slots to do what is left within another D. Without this limit, {@code
+ * ongoing-requests} pays 18 % more for a load with steps. The arrival rate is that of the last seconds, not of a look-back period as the
+ * policies have it: nodes are ordered while {@code upscale-delay} still runs.
  */
 final class BacklogOutlook {
 
@@ -40,15 +42,11 @@ final class BacklogOutlook {
     /** A queue that keeps its length for so many samples is no backlog but load: callers that wait for their answers. */
     private static final int STANDING = 15;
 
-    /** The service time is the mean of about so many requests. */
-    private static final double SERVED = 200;
-
+    private final ServiceTime serviceTime = new ServiceTime();
     private final Sample[] samples = new Sample[REMEMBERED];
     private int count;
     private int waitingFor;
     private long waitedMicros = Long.MIN_VALUE;
-    private double busySeconds;
-    private double completions;
 
     /** The first sample must be the first with a request. */
     void observe(Sample next) {
@@ -57,10 +55,8 @@ final class BacklogOutlook {
             count++;
         }
         Sample last = ago(0);
-        double ended = (double) (next.completions() - last.completions());
-        double kept = Math.exp(-ended / SERVED);
-        busySeconds = busySeconds * kept + (last.running() + next.running()) / 2.0 * seconds(last, next);
-        completions = completions * kept + ended;
+        serviceTime.add(
+                (last.running() + next.running()) / 2.0 * seconds(last, next), next.completions() - last.completions());
         samples[count % REMEMBERED] = next;
         count = count == 2 * REMEMBERED - 1 ? REMEMBERED : count + 1;
         waitingFor = next.waiting() > 0 ? Math.min(REMEMBERED, waitingFor + 1) : 0;
@@ -90,11 +86,11 @@ final class BacklogOutlook {
                 || !(isWorker || ReplicaNeed.isProportional(config.autoscaling()))) {
             return NO_LIMIT;
         }
-        if (completions < 1 || busySeconds == 0) {
+        if (!serviceTime.restsOn(1) || serviceTime.seconds() == 0) {
             return waitingFor > 0 && waitingFor <= PATIENCE ? replicas : NO_LIMIT;
         }
         Sample now = ago(0);
-        double service = busySeconds / completions;
+        double service = serviceTime.seconds();
         double start = Math.max(1, (double) startMicros / Times.SECOND);
         double rate = arrivalRate(service);
         double steady = rate * service;

@@ -85,7 +85,9 @@ final class Consolidation {
                         .count()
                 + layout.open.stream().filter(room -> room.pool == pool).count()
                 + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
-                - surplus(pool).stream().filter(node -> countsMoves || !node.host().serves()).count();
+                - surplus(pool).stream()
+                        .filter(node -> countsMoves || !node.host().serves())
+                        .count();
         return (int) staying
                 + growth.coming.size()
                 + growth.doubtful.size()

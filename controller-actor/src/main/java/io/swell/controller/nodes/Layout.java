@@ -72,14 +72,21 @@ final class Layout {
         final List<Room> denied = new ArrayList<>();
 
         private final int headroom;
+        private final int laterHeadroom;
 
-        private Growth(Room sample, int headroom) {
+        private Growth(Room sample, int headroom, int laterHeadroom) {
             this.sample = sample;
             this.headroom = headroom;
+            this.laterHeadroom = laterHeadroom;
         }
 
         boolean mayAdd(int nodes) {
             return added.size() + nodes <= headroom;
+        }
+
+        /** Also true if they must be ordered one after another. */
+        boolean mayAddLater(int nodes) {
+            return added.size() + nodes <= laterHeadroom;
         }
 
         List<Room> expected() {
@@ -87,9 +94,11 @@ final class Layout {
         }
 
         int unneededOrders() {
-            return (int) Stream.concat(coming.stream(), doubtful.stream())
-                    .filter(room -> room.neededFor.isEmpty())
-                    .count();
+            return unneeded(coming) + unneeded(doubtful);
+        }
+
+        static int unneeded(List<Room> rooms) {
+            return (int) rooms.stream().filter(room -> room.neededFor.isEmpty()).count();
         }
 
         /** Whether spare room or the pool's minimum is planned on a node that has not joined. */
@@ -140,7 +149,7 @@ final class Layout {
             }
         }
         for (Pool pool : pools.values()) {
-            Growth growth = new Growth(emptyNode(pool), pool.headroom(now));
+            Growth growth = new Growth(emptyNode(pool), pool.headroom(now), pool.laterHeadroom(now));
             for (int i = pool.coming(); i > 0; i--) {
                 growth.coming.add(emptyNode(pool));
             }

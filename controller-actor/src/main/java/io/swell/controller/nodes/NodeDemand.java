@@ -4,7 +4,6 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -26,7 +25,7 @@ public record NodeDemand(int present, int wanted) {
 
     /** Until all hosts have reported, all members are wanted: the other autoscaler would act on a lower number. */
     public static NodeDemand of(ReplicaFleet fleet, long nowMicros) {
-        
+
         if (!fleet.isComplete() || !fleet.hasAllTargets()) {
             return new NodeDemand(fleet.stayingHosts(), Math.max(1, fleet.members()));
         }
@@ -56,7 +55,8 @@ public record NodeDemand(int present, int wanted) {
         Layout layout = new Layout(new FleetSnapshot(hosts, fleet.deployments(), true), pools, now);
         layout.placeMissing(fleet.deployments());
         Consolidation consolidation = new Consolidation(layout);
-        boolean isShort = pools.values().stream().anyMatch(pool -> !layout.growth(pool).denied.isEmpty());
+        boolean isShort = pools.values().stream()
+                .anyMatch(pool -> !layout.growth(pool).denied.isEmpty());
         return pools.values().stream()
                 .mapToInt(pool -> consolidation.nodesWanted(pool, !isShort))
                 .sum();

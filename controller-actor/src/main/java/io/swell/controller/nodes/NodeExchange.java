@@ -95,13 +95,15 @@ final class NodeExchange {
                     .filter(each -> (each.host == null || !each.host.serves()) && !rooms.contains(each))
                     .findFirst()
                     .orElse(null);
-            if (room == null && (!growth.mayAdd(1) || !isReliable(pool, layout, now))) {
+            if (room == null && (!growth.mayAddLater(1) || !isReliable(pool, layout, now))) {
                 return false;
             }
-            rooms.add(room == null ? layout.order(pool) : room);
+            if (room != null || growth.mayAdd(1)) {
+                rooms.add(room == null ? layout.order(pool) : room);
+            }
         }
         rooms.forEach(room -> room.neededFor = PURPOSE);
-        if (rooms.stream().allMatch(room -> room.host != null)) {
+        if (rooms.size() == to.size() && rooms.stream().allMatch(room -> room.host != null)) {
             rooms.forEach(room -> arrived.add(room.member().process()));
         }
         return true;
@@ -141,7 +143,8 @@ final class NodeExchange {
 
     /** Looks for a saving among the nodes that stay, and begins the best exchange that has waited long enough. */
     void search(Layout layout, Consolidation consolidation, Collection<Pool> pools, long now) {
-        if (now < searchMicros || !from.isEmpty() || pools.size() < 2 || consolidation.moves()) {
+        boolean hasChoice = pools.size() > 1 || layout.open.stream().anyMatch(Room::hasFailures);
+        if (now < searchMicros || !from.isEmpty() || !hasChoice || consolidation.moves()) {
             return;
         }
         searchMicros = now + SEARCH_MICROS;
@@ -230,12 +233,16 @@ final class NodeExchange {
                         .sum();
     }
 
-    /** Null unless new nodes would be cheaper by the margin. Within one pool no node is ordered to save. */
+    /**
+     * Null unless new nodes would be cheaper by the margin. Within one pool, {@link Consolidation} saves without a new node. That takes
+     * nodes that accept replicas, so only those on which starts have failed are exchanged for fewer of their own pool.
+     */
     private static @Nullable Offer offer(List<Room> group, List<Room> staying, List<Pool> sellers, Layout layout) {
         double price = group.stream().mapToDouble(Room::pricePerHour).sum();
+        boolean hasFailures = group.stream().anyMatch(Room::hasFailures);
         boolean mayBeCheaper = sellers.stream()
                 .anyMatch(pool -> pool.config().pricePerHour() <= MARGIN * price
-                        && group.stream().anyMatch(room -> room.pool != pool));
+                        && (hasFailures || group.stream().anyMatch(room -> room.pool != pool)));
         if (!mayBeCheaper || !keepsMinimums(group, staying)) {
             return null;
         }
@@ -250,7 +257,7 @@ final class NodeExchange {
         long involved = Stream.concat(to.stream(), group.stream().map(room -> room.pool))
                 .distinct()
                 .count();
-        if (!relocation.isDone() || to.isEmpty() || involved < 2 || newPrice > MARGIN * price) {
+        if (!relocation.isDone() || to.isEmpty() || (involved < 2 && !hasFailures) || newPrice > MARGIN * price) {
             return null;
         }
         long start = to.stream()

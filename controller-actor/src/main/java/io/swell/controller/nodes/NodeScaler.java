@@ -7,7 +7,6 @@ import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
-
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;

@@ -6,15 +6,11 @@ package io.swell.controller.nodes;
  */
 final class OfferedConcurrency {
 
-    /** The mean service time is that of about so many latest requests. */
-    private static final double REMEMBERED_REQUESTS = 200;
-
     /** Counters of a deployment, which never fall, and its requests at replicas now. */
     record Sample(long arrivals, long ends, long workedMicros, int running) {}
 
+    private final ServiceTime serviceTime = new ServiceTime();
     private Sample before;
-    private double workedSeconds;
-    private double ends;
     private double concurrency;
 
     OfferedConcurrency(Sample first) {
@@ -28,16 +24,16 @@ final class OfferedConcurrency {
      * @param patienceSeconds how long work may wait; a shorter burst is spread over that time
      */
     double after(double seconds, Sample sample, double patienceSeconds) {
-        long ended = Math.max(0, sample.ends() - before.ends());
-        double kept = Math.exp(-ended / REMEMBERED_REQUESTS);
-        ends = kept * ends + ended;
-        workedSeconds = kept * workedSeconds + Math.max(0, sample.workedMicros() - before.workedMicros()) / 1e6;
+        serviceTime.add(
+                Math.max(0, sample.workedMicros() - before.workedMicros()) / 1e6,
+                Math.max(0, sample.ends() - before.ends()));
         double rate = Math.max(0, sample.arrivals() - before.arrivals()) / seconds;
         before = sample;
-        if (ends < Math.max(1, sample.running())) { // most of the time worked belongs to requests that have not ended
+        if (!serviceTime.restsOn(Math.max(1, sample.running()))) {
+            // Most of the time worked belongs to requests that have not ended.
             concurrency = sample.running();
         } else {
-            double service = workedSeconds / ends;
+            double service = serviceTime.seconds();
             double fading = Math.exp(-seconds / Math.max(service, patienceSeconds));
             concurrency = fading * concurrency + (1 - fading) * rate * service;
         }

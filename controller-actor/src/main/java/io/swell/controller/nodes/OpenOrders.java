@@ -78,7 +78,8 @@ final class OpenOrders {
     }
 
     private int olderThan(long micros, long now) {
-        return (int) orders.stream().filter(order -> now - order.micros() >= micros).count();
+        return (int)
+                orders.stream().filter(order -> now - order.micros() >= micros).count();
     }
 
     void cancelAtLeast(int count) {

@@ -19,7 +19,7 @@ final class OrderBackoff {
     private long runOutUntilMicros = Long.MIN_VALUE;
 
     /**
-     * The provider does not fill an order. To be called for as long as that lasts.
+     * The provider does not fill an order, or only some of its nodes join. To be called for as long as that lasts.
      *
      * @param startMicros of a node; the shortage is remembered for three starts, and twice as long each time it is found again
      */

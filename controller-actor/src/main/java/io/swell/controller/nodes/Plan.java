@@ -9,7 +9,6 @@ import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Consolidation.Surplus;
-import io.swell.controller.nodes.Layout.Growth;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.shared.config.NodePoolConfig;
@@ -58,7 +57,8 @@ record Plan(
     }
 
     private int wanted(Pool pool) {
-        return consolidation.nodesWanted(pool, pool.isOwn() || layout.growth(pool).denied.isEmpty());
+        return consolidation.nodesWanted(
+                pool, pool.isOwn() || layout.growth(pool).denied.isEmpty());
     }
 
     private PoolStatus status(Pool pool, int mostNodes) {

@@ -1,9 +1,6 @@
 package io.swell.controller.nodes;
 
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.OptionalInt;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
@@ -17,10 +14,13 @@ import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -287,14 +287,19 @@ final class Pool {
 
     /** How many nodes may be ordered now, or as soon as the provider has answered. */
     int headroom(long now) {
+        int most = laterHeadroom(now);
+        return backoff.isCautious(now) ? Math.max(0, Math.min(most, 1 - roster.coming())) : most;
+    }
+
+    /** The same once a node has joined: after a failure, the pool orders one node first. */
+    int laterHeadroom(long now) {
         boolean isListed = line.listing().isPresent()
                 || (!line.isSuspended()
                         && line.unlistedMicros(now) < Math.max(LISTING_PATIENCE_MICROS, startTimes.usualMicros()));
         if (!isOwn() || !isListed || backoff.isPaused(now) || roster.orders.areStuck()) {
             return 0;
         }
-        int belowMaximum = mostNodes() - roster.total();
-        return Math.max(0, backoff.isCautious(now) ? Math.min(belowMaximum, 1 - roster.coming()) : belowMaximum);
+        return Math.max(0, mostNodes() - roster.total());
     }
 
     boolean fits(ResourceAmounts need) {
@@ -445,7 +450,7 @@ final class Pool {
         if (planned.unneededOrders() == 0 || !mayRemove) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
-            roster.withdrawStuck(planned.unneededOrders());
+            roster.withdrawStuck(Growth.unneeded(planned.coming), Growth.unneeded(planned.doubtful));
         }
         line.next(planned.added.size(), isOwn(), now).ifPresent(commands::add);
     }

@@ -148,9 +148,11 @@ final class Relocation {
         }
     }
 
+    /** A saving has time, so its nodes may come one after another. */
     private boolean mayBuy(Pool pool) {
         long already = bought.stream().filter(room -> room.pool == pool).count();
-        return layout.growth(pool).mayAdd((int) already + 1);
+        Layout.Growth growth = layout.growth(pool);
+        return purpose == Purpose.SAVING ? growth.mayAddLater((int) already + 1) : growth.mayAdd((int) already + 1);
     }
 
     /** What a new node would take of the replicas that are left, in shares of the node that they come from. */

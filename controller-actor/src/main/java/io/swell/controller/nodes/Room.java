@@ -176,6 +176,12 @@ final class Room {
         return host != null && host.doubts(version);
     }
 
+    /** Whether it doubts any version. */
+    boolean hasFailures() {
+        return host != null
+                && !(host.doubts().isEmpty() && host.refusedVersions().isEmpty());
+    }
+
     /**
      * The room with the best {@link HostRank} of those that fit a replica; null if none does.
      *

@@ -1,15 +1,13 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.nodes.OpenOrders.Order;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.OpenOrders.Order;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;
 import io.swell.shared.input.ShortText;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +47,6 @@ final class Roster {
         /** Presumably one of the {@link Strangers}. */
         ANONYMOUS
     }
-
-    
 
     /** @param node empty if the order never got one */
     record FailedStart(String node, String why) {}
@@ -147,22 +143,20 @@ final class Roster {
 
     final OpenOrders orders = new OpenOrders();
 
- private final OrderBackoff backoff;
+    private final OrderBackoff backoff;
     private final StartTimes startTimes;
     /** From the start of a process to its first report; a JVM takes some seconds. */
     private final StartTimes joinTimes = new StartTimes(4 * Times.SECOND);
 
     private final Map<String, Entry> entries = new TreeMap<>();
-    
 
     private final List<FailedStart> failedStarts = new ArrayList<>();
 
     private long timeoutMicros;
     private long lastJoinedMicros = Long.MIN_VALUE;
-    
 
     private boolean wasListed;
-    
+
     private int unlisted;
 
     Roster(OrderBackoff backoff, StartTimes startTimes, long timeoutMicros) {
@@ -180,7 +174,7 @@ final class Roster {
     }
 
     /** Takes in a listing. */
-void listed(NodeListing listing, long now) {
+    void listed(NodeListing listing, long now) {
         Map<String, NodeListing.Node> present = new HashMap<>();
         listing.nodes().forEach(node -> present.put(node.id(), node));
         Entry vanished = null;
@@ -197,7 +191,7 @@ void listed(NodeListing listing, long now) {
         }
         listing.nodes().forEach(node -> take(node, now));
         if (orders.match(listing.ordered(), live(), now)) {
-String problem = vanished == null || vanished.lastProblem.isEmpty()
+            String problem = vanished == null || vanished.lastProblem.isEmpty()
                     ? shortened(listing.problem())
                     : vanished.lastProblem;
             String why = problem.isEmpty() ? "" : ": " + problem;
@@ -363,10 +357,10 @@ String problem = vanished == null || vanished.lastProblem.isEmpty()
             }
         }
         if (orders.doubtAfter(problem.isEmpty() ? startTimes.overdueMicros() : 0, now)) {
-backoff.ranOut(startTimes.usualMicros(), now);
+            backoff.ranOut(startTimes.usualMicros(), now);
         }
         if (orders.cancelAfter(timeoutMicros, now)) {
-failedStarts.add(new FailedStart(
+            failedStarts.add(new FailedStart(
                     "", "no node came within start-timeout" + (problem.isEmpty() ? "" : ": " + problem)));
         }
     }
@@ -376,9 +370,11 @@ failedStarts.add(new FailedStart(
         String why = entry.lastProblem.isEmpty() ? "" : ": " + entry.lastProblem;
         if (!entry.isOverdue && age >= startTimes.overdueMicros()) {
             entry.isOverdue = true;
-            // If another node has joined meanwhile, the fault is this node's and not the pool's.
             if (entry.stage == Stage.ORDERED && lastJoinedMicros <= entry.sinceMicros) {
                 backoff.failed("node " + entry.id() + " is overdue" + why, now);
+            } else if (entry.stage == Stage.ORDERED) {
+                // Another node has joined meanwhile, so the pool needs no pause. But the next may fail as well.
+                backoff.ranOut(startTimes.usualMicros(), now);
             }
         }
         if (!entry.isSpared && (age >= timeoutMicros || (entry.isOverdue && entry.stage == Stage.LOST))) {
@@ -397,13 +393,23 @@ failedStarts.add(new FailedStart(
         });
     }
 
-    /** Takes back up to so many orders that are stuck. Others are left to come: their node may be about to join. */
-    void withdrawStuck(int most) {
-        int cancelled = orders.cancelStuck(most);
+    /**
+     * Takes back orders and machines that are stuck and not needed. Others are left to come: their node may be about to join.
+     *
+     * @param coming how many of the {@link #coming} nodes are not needed
+     * @param doubtful the same of the {@link #doubtful} ones
+     */
+    void withdrawStuck(int coming, int doubtful) {
+        withdraw(Entry::isDoubtful, doubtful - orders.cancelStuck(doubtful));
+        withdraw(entry -> !entry.isDoubtful(), coming);
+    }
+
+    private void withdraw(Predicate<Entry> which, int most) {
         entries.values().stream()
                 .filter(entry ->
                         entry.isComing() && !entry.runs() && !entry.problem().isEmpty())
-                .limit((long) most - cancelled)
+                .filter(which)
+                .limit(most)
                 .forEach(entry -> entry.isUnwanted = true);
     }
 

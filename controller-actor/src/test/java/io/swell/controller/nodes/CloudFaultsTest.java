@@ -2,12 +2,9 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
-import io.swell.controller.nodes.SimulatedPlatform.Machine;
 import io.swell.shared.config.ResourceAmounts;
-import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.testsupport.Seeds;
@@ -18,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Machines fail, run out and get old. Nodes start in 10 s. */
 class CloudFaultsTest {
 
-    private static final String SPOT =
+    static final String SPOT =
             """
             node-pool-defaults { resources.cpu = 2, max-nodes = 6, spare = 0, keep-empty = 10s, start-time = 10s, poll-interval = 1s }
             node-pools.a-spot.price-per-hour = 0.03
@@ -26,76 +23,7 @@ class CloudFaultsTest {
             deployments.web {}
             """;
 
-    private static final String REGULAR = "node-pools.regular.price-per-hour = 0.09\n";
-
-    private enum Fault {
-        NO_CAPACITY,
-        FROZEN,
-        NEVER_JOINS,
-        SICK,
-        WRONG_ID
-    }
-
-    @Test
-    void afterAFaultAllReplicasRunWithinThreeStartsAndThePriceComesBackDown() {
-        Seeds.check(Integer.getInteger("seeds", 10), random -> {
-            Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
-            int before = random.nextInt(5);
-            int after = before + 1 + random.nextInt(5);
-            PooledCluster cluster =
-                    new PooledCluster(SPOT + REGULAR + "node-pool-defaults.start-timeout = 1m", random.nextLong());
-            cluster.hasRealStart = true;
-            cluster.run(5).scale("web", before).run(80);
-            if (random.nextBoolean()) {
-                cluster.replaceController();
-            }
-            cluster.run(6);
-            String story = fault + ", from " + before + " to " + after + " replicas";
-
-            strike(cluster, fault);
-            // Each start also takes a listing and the start of a replica.
-            assertThat(cluster.scale("web", after).runUntil(() -> cluster.running("web") == after, 300))
-                    .as(story)
-                    .isLessThanOrEqualTo(3 * (10 + 3));
-            cluster.platform().fate = Fate.JOIN;
-            cluster.platform().quota = Integer.MAX_VALUE;
-            cluster.run(400);
-
-            assertThat(price(cluster)).as(story).isLessThanOrEqualTo(1.2 * 0.03 * Math.ceil(after / 2.0));
-            assertThat(cluster.platforms.values()).as(story).allMatch(platform -> platform.removedBusy.isEmpty());
-            cluster.orders.clear();
-            assertThat(cluster.run(60).orders).as(story).isEmpty();
-            assertThat(cluster.running("web")).as(story).isEqualTo(after);
-        });
-    }
-
-    private static void strike(PooledCluster cluster, Fault fault) {
-        SimulatedPlatform spot = cluster.platform();
-        List<Machine> first = spot.machines.values().stream().limit(1).toList();
-        switch (fault) {
-            case NO_CAPACITY -> {
-                spot.quota = 0;
-                first.forEach(machine -> spot.end(machine, cluster.now));
-            }
-            case FROZEN ->
-                first.forEach(machine -> {
-                    machine.isFrozen = true;
-                    machine.host = null;
-                });
-            case NEVER_JOINS -> spot.fate = Fate.ISOLATED;
-            case SICK -> {
-                spot.fate = Fate.SICK;
-                spot.fateLasts = 1;
-            }
-            case WRONG_ID -> spot.fate = Fate.MISNAMED;
-        }
-    }
-
-    private static double price(PooledCluster cluster) {
-        return cluster.platforms.values().stream()
-                .mapToDouble(platform -> platform.machines.size() * platform.pool.pricePerHour())
-                .sum();
-    }
+    static final String REGULAR = "node-pools.regular.price-per-hour = 0.09\n";
 
     @Test
     void theFirstMachineOfAnEmptyPoolIsGivenUpIfItNeverJoins() {
@@ -128,6 +56,20 @@ class CloudFaultsTest {
     }
 
     @Test
+    void theMachinesOfARenamedPoolStayAndTheStatusSaysWhy() {
+        PooledCluster cluster = new PooledCluster(SPOT + "node-pool-defaults.start-timeout = 40s");
+        cluster.platform().nameOnNodes = "former";
+        cluster.scale("web", 4).run(25).failOver();
+
+        assertThat(cluster.run(150).platform().machines).containsOnlyKeys("a-spot-1", "a-spot-2");
+        assertThat(cluster.running("web")).isEqualTo(4);
+        assertThat(cluster.pool().troubles())
+                .singleElement()
+                .asString()
+                .contains("names the pool former, which is not configured");
+    }
+
+    @Test
     void aRollReplacesEveryNodeAndCutsOffNoJobWheneverTheControllerDies() {
         for (int killedAt = 0; killedAt < 64; killedAt += 3) {
             PooledCluster cluster = new PooledCluster(SPOT).scale("web", 4).run(25);
@@ -135,9 +77,7 @@ class CloudFaultsTest {
             assertThat(cluster.scaler.planner().roll("a-spot")).isEmpty();
             for (int step = 0; step < 160; step++) {
                 if (step == killedAt) {
-                    List<PoolOrders> saved = cluster.scaler.planner().orders();
-                    cluster.replaceController();
-                    cluster.scaler.planner().restoreOrders(saved);
+                    cluster.failOver();
                 }
                 assertThat(cluster.run(0.5).running("web")).isGreaterThanOrEqualTo(4);
             }
@@ -180,20 +120,13 @@ class CloudFaultsTest {
     void newResourcesReplaceTheNodesAndAMaximumOfZeroEmptiesThePool() {
         PooledCluster cluster = new PooledCluster(SPOT).scale("web", 4).run(25);
         cluster.platform().offered = new ResourceAmounts(Map.of("cpu", 4.0));
-        reconfigure(cluster, "resources.cpu = 4");
+        cluster.apply("node-pools.a-spot { resources.cpu = 4 }");
         assertThat(cluster.run(40).platform().machines).containsOnlyKeys("a-spot-3");
 
         cluster.hosts().get(0).running("web").get(0).jobEndsMicros = cluster.now + 20 * Times.SECOND;
-        reconfigure(cluster, "resources.cpu = 4, max-nodes = 0");
+        cluster.apply("node-pools.a-spot { resources.cpu = 4, max-nodes = 0 }");
         assertThat(cluster.run(40).platform().machines).isEmpty();
         assertThat(cluster.cutOff()).isEmpty();
-    }
-
-    private static void reconfigure(PooledCluster cluster, String keys) {
-        String text = "swell {" + SPOT + "node-pools.a-spot {" + keys + "}}";
-        SwellSettings.fromConfig(ConfigFactory.parseString(text).withFallback(ConfigFactory.defaultReference()))
-                .nodePools()
-                .forEach(cluster.scaler.planner()::reconfigure);
     }
 
     @Test
@@ -211,7 +144,7 @@ class CloudFaultsTest {
                 lowest = Math.min(lowest, 0.08 * large + 0.03 * Math.ceil(Math.max(0, replicas - 8 * large) / 2.0));
             }
 
-            assertThat(price(cluster.run(400))).as(replicas + " replicas").isLessThanOrEqualTo(1.2 * lowest);
+            assertThat(cluster.run(400).price()).as(replicas + " replicas").isLessThanOrEqualTo(1.2 * lowest);
             cluster.orders.clear();
             assertThat(cluster.run(150).orders).isEmpty();
         });
@@ -238,7 +171,7 @@ class CloudFaultsTest {
                 .singleElement()
                 .asString()
                 .endsWith("is outdated: its replacement needs one node more, but max-nodes is 2");
-        reconfigure(cluster, "max-nodes = 3");
+        cluster.apply("node-pools.a-spot { max-nodes = 3 }");
         assertThat(cluster.run(60).platform().machines).containsOnlyKeys("a-spot-3", "a-spot-4");
     }
 
@@ -257,7 +190,7 @@ class CloudFaultsTest {
                 .run(25);
         cluster.scale("model", 0).run(100);
 
-        assertThat(price(cluster)).isEqualTo(0.06);
+        assertThat(cluster.price()).isEqualTo(0.06);
         assertThat(cluster.running("web")).isEqualTo(4);
     }
 

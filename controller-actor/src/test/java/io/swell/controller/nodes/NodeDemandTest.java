@@ -88,9 +88,9 @@ class NodeDemandTest {
     void keepsNodesWhoseReplicasDeclareNoResources() {
         host(cpu(4), ResourceAmounts.NONE, 1, Phase.OPEN, true);
         host(ResourceAmounts.NONE, ResourceAmounts.NONE, 1, Phase.OPEN, true);
-        host(4, 4);
+        host(4, 1);
 
-        assertThat(wanted()).isEqualTo(3);
+        assertThat(wanted()).isEqualTo(2);
     }
 
     @Test

@@ -59,6 +59,7 @@ final class PooledCluster {
     NodeScaler scaler;
     Autoscaler autoscaler;
 
+    private final String hocon;
     private final SwellSettings settings;
     private final DeployedSpecs specs;
     private final Map<DeploymentId, Integer> targets = new HashMap<>();
@@ -77,8 +78,8 @@ final class PooledCluster {
 
     PooledCluster(String hocon, long seed) {
         this.random = new SplittableRandom(seed);
-        this.settings = SwellSettings.fromConfig(
-                ConfigFactory.parseString("swell {" + hocon + "}").withFallback(ConfigFactory.defaultReference()));
+        this.hocon = hocon;
+        this.settings = settingsOf(hocon);
         this.specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
         settings.nodePools().forEach(pool -> platforms.put(pool.name(), new SimulatedPlatform(pool)));
         settings.deployments().forEach(deployment -> targets.put(deployment.id(), 0));
@@ -98,6 +99,33 @@ final class PooledCluster {
             update(config.id().name(), versions.getOrDefault(config.id(), "1"));
             scale(config.id().name(), requireNonNull(targets.get(config.id())));
         }
+    }
+
+    /** The new controller also gets what the last one saved of its pools. */
+    void failOver() {
+        NodePlanner last = scaler.planner();
+        replaceController();
+        last.configs().forEach(scaler.planner()::reconfigure);
+        scaler.planner().restoreOrders(last.orders());
+        scaler.planner().restore(last.memory());
+    }
+
+    /** As {@code apply} does: the pools get the settings of the file, with these changes. */
+    PooledCluster apply(String changes) {
+        settingsOf(hocon + "\n" + changes).nodePools().forEach(scaler.planner()::reconfigure);
+        return this;
+    }
+
+    private static SwellSettings settingsOf(String hocon) {
+        return SwellSettings.fromConfig(
+                ConfigFactory.parseString("swell {" + hocon + "}").withFallback(ConfigFactory.defaultReference()));
+    }
+
+    /** Of all machines, for an hour. */
+    double price() {
+        return platforms.values().stream()
+                .mapToDouble(platform -> platform.machines.size() * platform.pool.pricePerHour())
+                .sum();
     }
 
     PooledCluster scale(String deployment, int replicas) {
@@ -255,7 +283,12 @@ final class PooledCluster {
     private ProviderAnswer carryOut(Call call) {
         SimulatedPlatform platform = platform(call.pool());
         Map<Method, String> failures = new EnumMap<>(Method.class);
-        call.growTo().ifPresent(count -> attempt(platform, Method.GROW, () -> platform.growTo(count, now), failures));
+        if (call.growTo().orElse(0) > Math.min(platform.maximum, platform.refusesAbove)) {
+            failures.put(Method.GROW, "the count is above the group's maximum");
+        } else {
+            call.growTo()
+                    .ifPresent(count -> attempt(platform, Method.GROW, () -> platform.growTo(count, now), failures));
+        }
         call.cancelTo()
                 .ifPresent(count -> attempt(platform, Method.CANCEL, () -> platform.cancelOrders(count), failures));
         call.remove().forEach(id -> attempt(platform, Method.REMOVE, () -> platform.remove(id, now), failures));

@@ -49,6 +49,9 @@ final class SimulatedHost {
     /** Whether every start fails. */
     boolean isSick;
 
+    /** A version whose starts fail; empty for none. */
+    String lacksClassOf = "";
+
     private final Set<ReplicaId> stopped = new HashSet<>();
     private long sequence;
 
@@ -86,7 +89,9 @@ final class SimulatedHost {
     void advance(long now) {
         replicas.forEach((replica, hosted) -> {
             if (hosted.phase == ReplicaPhase.STARTING && now >= hosted.readyMicros) {
-                hosted.phase = isSick ? ReplicaPhase.START_FAILED : ReplicaPhase.RUNNING;
+                hosted.phase = isSick || hosted.version.equals(lacksClassOf)
+                        ? ReplicaPhase.START_FAILED
+                        : ReplicaPhase.RUNNING;
             } else if (hosted.phase == ReplicaPhase.DRAINING
                     && now >= Math.min(hosted.jobEndsMicros, hosted.deadlineMicros)) {
                 if (hosted.jobEndsMicros > now) {

@@ -67,6 +67,17 @@ final class SimulatedPlatform {
 
     int quota = Integer.MAX_VALUE;
     String managedBy = "";
+
+    /** The group's own limits, which it lists. */
+    int minimum;
+
+    int maximum = NodeListing.NO_MAXIMUM;
+
+    /** It refuses a higher count, and does not list that limit. */
+    int refusesAbove = Integer.MAX_VALUE;
+
+    /** The pool that new nodes name. */
+    String nameOnNodes;
     /** Why every call fails; empty if calls work. */
     String outage = "";
 
@@ -79,6 +90,7 @@ final class SimulatedPlatform {
     SimulatedPlatform(NodePoolConfig pool) {
         this.pool = pool;
         this.offered = pool.resources();
+        this.nameOnNodes = pool.name();
     }
 
     NodeListing list(long now) {
@@ -93,7 +105,8 @@ final class SimulatedPlatform {
                         machine.id, now - machine.createdMicros >= startMicros / 2 ? State.RUNNING : State.STARTING));
             }
         }
-        return new NodeListing(ordered, nodes, ordered > quota ? "exceeded quota: pods" : "", managedBy);
+        return new NodeListing(
+                ordered, nodes, ordered > quota ? "exceeded quota: pods" : "", managedBy, minimum, maximum);
     }
 
     void growTo(int count, long now) {
@@ -112,7 +125,7 @@ final class SimulatedPlatform {
             if (machine.host != null && !machine.host.replicas.isEmpty()) {
                 removedBusy.add(id);
             }
-            ordered--;
+            ordered -= ordered >= live() ? 1 : 0;
             end(machine, now + 2 * Times.SECOND);
         }
     }
@@ -142,7 +155,7 @@ final class SimulatedPlatform {
         for (Machine machine : List.copyOf(machines.values())) {
             long age = now - machine.createdMicros;
             boolean exits = machine.fate == Fate.EXIT && !machine.isEnding() && age >= 2 * Times.SECOND;
-            ordered -= exits ? 1 : 0;
+            ordered -= exits && ordered >= live() ? 1 : 0;
             if (exits || now >= machine.endsMicros) {
                 machines.remove(machine.id);
             } else if (machine.host == null
@@ -151,7 +164,7 @@ final class SimulatedPlatform {
                     && !machine.isFrozen
                     && List.of(Fate.JOIN, Fate.OLDER, Fate.SICK, Fate.MISNAMED).contains(machine.fate)) {
                 String id = machine.fate == Fate.MISNAMED ? "host-of-" + machine.id : machine.id;
-                machine.host = new SimulatedHost(pool.name(), id, now, offered);
+                machine.host = new SimulatedHost(nameOnNodes, id, now, offered);
                 machine.host.isSick = machine.fate == Fate.SICK;
                 machine.host.isOlder = machine.fate == Fate.OLDER;
             }
