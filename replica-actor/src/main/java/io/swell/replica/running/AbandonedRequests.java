@@ -121,7 +121,8 @@ public final class AbandonedRequests {
         long now = nanoTime.getAsLong();
         long delay = Math.min(LONGEST_DELAY_NANOS, atNanos - now);
         timerNanos = now + delay;
-        cancelTimer = timer.schedule(Duration.ofNanos(Math.max(0, delay)), this::onTimer);
+        // Never zero: a scheduler may run such a task inside this call.
+        cancelTimer = timer.schedule(Duration.ofNanos(Math.max(1, delay)), this::onTimer);
     }
 
     private synchronized void onTimer() {

@@ -170,7 +170,8 @@ final class JobSlots<J> {
             cancelTimer.run();
         }
         timerNanos = atNanos;
-        Duration delay = Duration.ofNanos(Math.max(0, atNanos - System.nanoTime()));
+        // Never zero: a scheduler may run such a task inside this call.
+        Duration delay = Duration.ofNanos(Math.max(1, atNanos - System.nanoTime()));
         cancelTimer = site.system()
                 .scheduler()
                 .scheduleOnce(delay, this::onTimer, site.system().executionContext())::cancel;
