@@ -32,14 +32,19 @@ class PoolCommandsTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    /** Lists one machine, which never goes. */
+    /** Lists one machine, which goes when the file {@code gone} exists. */
     public static final class Stuck implements NodeProvider {
+        private final Path gone;
 
-        public Stuck(NodePoolConfig pool) {}
+        public Stuck(NodePoolConfig pool) {
+            gone = Path.of(pool.providerConfig().getString("folder"), "gone");
+        }
 
         @Override
         public NodeListing list() {
-            return new NodeListing(1, List.of(new Node("zone/i-1", State.STARTING)));
+            return Files.exists(gone)
+                    ? new NodeListing(0, List.of())
+                    : new NodeListing(1, List.of(new Node("zone/i-1", State.STARTING)));
         }
 
         @Override
@@ -66,8 +71,9 @@ class PoolCommandsTest {
                 swell.cluster.state-folder = "%s"
                 swell.management { enabled = true, port = 0 }
                 swell.node-pools.general { provider = "%s", resources.cpu = 4, max-nodes = 10 }
+                swell.node-pools.general { provider-config.folder = "%s", poll-interval = 200ms }
                 """
-                        .formatted(port, folder, Stuck.class.getName()))));
+                        .formatted(port, folder, Stuck.class.getName(), folder))));
         url = Swell.get(node)
                 .management()
                 .orElseThrow()
@@ -88,7 +94,9 @@ class PoolCommandsTest {
     }
 
     private Path file(String pools) throws Exception {
-        return Files.writeString(folder.resolve("pools.conf"), "swell.node-pools { " + pools + " }");
+        return Files.writeString(
+                folder.resolve("pools.conf"),
+                "swell.node-pool-defaults.poll-interval = 200ms, swell.node-pools { " + pools + " }");
     }
 
     @Test
@@ -122,6 +130,21 @@ class PoolCommandsTest {
         assertThat(swell("roll general --cancel").output()).contains("cancelled");
         assertThat(swell("status").output()).doesNotContain("rolls");
         assertThat(swell("drain zone/i-1").output()).startsWith("node zone/i-1: its replicas are replaced");
+    }
+
+    @Test
+    void waitFailsAfterItsTimeoutAndSucceedsOnceTheNodeIsGone() throws Exception {
+        start();
+        assertThat(swell("roll general --wait --cancel").refusal()).contains("--wait must not stand beside --cancel");
+        for (String command : List.of("roll general", "drain zone/i-1")) {
+            CommandRun late = swell(command + " --wait --timeout 1ms");
+            assertThat(late.code()).isEqualTo(1);
+            assertThat(late.out()).contains("not done after 1ms (--timeout)");
+        }
+
+        Files.createFile(folder.resolve("gone"));
+
+        assertThat(swell("roll general --wait").output()).endsWith("pool general has no node left to replace\n");
     }
 
     private String put(String query, String body) throws Exception {
