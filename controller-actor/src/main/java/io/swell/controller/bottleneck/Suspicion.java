@@ -3,11 +3,14 @@ package io.swell.controller.bottleneck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when an experiment is worth its price without {@link Evidence}: the requests at once have grown, however slowly,
- * and the answers have not followed.
+ * Says when an experiment is worth its price without {@link Evidence}. There are two signs:
  *
- * <p>That alone is true of heavier requests too. But load that ignores the answers piles up before a bottleneck, which is
- * evidence. So only load that waits for answers needs suspicion: a backlog, or callers in a loop.
+ * <ul>
+ *   <li>The load has stood still for a while, as a queue or as a constant concurrency: a backlog, or callers in a loop. Such load waits for
+ *       its answers, and looks the same with and without a bottleneck.
+ *   <li>Concurrency has grown, however slowly, and throughput has not followed. This catches an overload while the policy still adds
+ *       replicas. With the first sign alone, open overload in {@code bench/run bottlenecks} takes up to four times the replicas.
+ * </ul>
  */
 final class Suspicion {
 
