@@ -23,21 +23,27 @@ final class NearAndFar implements AutoCloseable {
             swell.deployment-defaults.replicas = 1
             """;
 
-    private final List<ActorSystem<Void>> systems = new ArrayList<>();
+    /** The settings of a node that only calls, for the address of the other node. */
+    static final String JOINING = "\nakka.cluster { roles = [handle], seed-nodes = [\"%s\"], seed-node-timeout = 1s }";
+
+    private final List<ActorSystem<?>> systems = new ArrayList<>();
     final Swell near;
     final Swell far;
 
     NearAndFar(String settings, UnaryOperator<NodeBuilder> ofNear, UnaryOperator<NodeBuilder> ofBoth) {
         near = ofBoth.apply(ofNear.apply(node(settings))).start();
-        String joining = "\nakka.cluster { roles = [handle], seed-nodes = [\"%s\"], seed-node-timeout = 1s }";
-        far = ofBoth.apply(node(settings + joining.formatted(near.system().address())))
+        far = ofBoth.apply(node(settings + JOINING.formatted(near.system().address())))
                 .start();
     }
 
     private NodeBuilder node(String settings) {
-        systems.add(ActorSystem.create(
-                Behaviors.empty(), "near-and-far", ConfigFactory.load(ConfigFactory.parseString(COMMON + settings))));
+        systems.add(system(settings));
         return Swell.node(systems.get(systems.size() - 1));
+    }
+
+    static ActorSystem<Void> system(String settings) {
+        return ActorSystem.create(
+                Behaviors.empty(), "near-and-far", ConfigFactory.load(ConfigFactory.parseString(COMMON + settings)));
     }
 
     Stream<Swell> both() {
@@ -46,6 +52,10 @@ final class NearAndFar implements AutoCloseable {
 
     @Override
     public void close() {
+        terminate(systems);
+    }
+
+    static void terminate(List<ActorSystem<?>> systems) {
         systems.forEach(ActorSystem::terminate);
         systems.forEach(
                 system -> system.getWhenTerminated().toCompletableFuture().join());

@@ -1,14 +1,19 @@
 package io.swell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.swell.replica.Emitter;
+import io.swell.testsupport.ForkedJvm;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,7 +25,7 @@ import org.reactivestreams.tck.TestEnvironment;
 import org.reactivestreams.tck.flow.FlowPublisherVerification;
 import org.testng.SkipException;
 
-/** The compatibility kit of Reactive Streams, for an emitter's publisher and for a client's publisher on one node and between two. */
+/** The compatibility kit of Reactive Streams, for an emitter's publisher and for a client's publisher in one JVM and between two. */
 class ReactiveStreamsIT {
 
     interface Numbers {
@@ -62,28 +67,58 @@ class ReactiveStreamsIT {
         }
     }
 
-    private static NearAndFar nodes;
+    /** Many of the kit's tests leave their streams open. */
+    private static final String SETTINGS = "swell.deployments.numbers.max-ongoing-requests = 1000\n";
+
+    private static final Duration START = Duration.ofMinutes(3);
+
+    /** The other JVM, which runs the replica. It ends with its standard input. */
+    static final class Replicas {
+        public static void main(String[] arguments) throws IOException {
+            System.out.println("address=" + withReplica().system().address());
+            System.in.readAllBytes();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private static ForkedJvm otherJvm;
+    private static Swell alone;
+    private static Swell caller;
+
+    private static Swell withReplica() {
+        return Swell.node(NearAndFar.system(SETTINGS))
+                .service("numbers", Numbers.class, replica -> NUMBERS)
+                .start();
+    }
 
     @BeforeAll
     static void startNodes() {
-        // Many of the kit's tests leave their streams open.
-        nodes = new NearAndFar(
-                "swell.deployments.numbers.max-ongoing-requests = 1000",
-                node -> node.service("numbers", Numbers.class, replica -> NUMBERS),
-                node -> node);
+        otherJvm = ForkedJvm.of(Replicas.class).start("replicas");
+        alone = withReplica();
+        String address = otherJvm.awaitLine("address=", START).split("=", 2)[1];
+        caller = Swell.node(NearAndFar.system(SETTINGS + NearAndFar.JOINING.formatted(address)))
+                .start();
+        // The kit's patience is not meant for a cluster that forms.
+        await().atMost(START).ignoreExceptions().until(() -> {
+            try (Stream<Long> first =
+                    Clients.read(caller.client("numbers", Numbers.class).upTo(1))) {
+                return first.toList().equals(List.of(0L));
+            }
+        });
     }
 
     @AfterAll
     static void stopNodes() {
-        nodes.close();
+        otherJvm.close();
+        NearAndFar.terminate(List.of(alone.system(), caller.system()));
     }
 
     @TestFactory
     Stream<DynamicNode> publishersFollowTheRules() {
         return Stream.of(
                 rules("emitter", NUMBERS),
-                rules("one node", nodes.near.client("numbers", Numbers.class)),
-                rules("two nodes", nodes.far.client("numbers", Numbers.class)));
+                rules("one JVM", alone.client("numbers", Numbers.class)),
+                rules("two JVMs", caller.client("numbers", Numbers.class)));
     }
 
     /** The kit has methods for the rules that it cannot test, too. */

@@ -7,7 +7,9 @@ import akka.NotUsed;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
+import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.replica.RequestContext;
 import io.swell.testsupport.ForkedJvm;
 import io.swell.testsupport.ForkedJvmCommand;
 import io.swell.testsupport.FreePorts;
@@ -46,8 +48,11 @@ class ServiceUpgradeIT {
     public static final class SoldOut extends Exception {
         private static final long serialVersionUID = 1;
 
-        public SoldOut(String message) {
+        private final int left;
+
+        public SoldOut(String message, int left) {
             super(message);
+            this.left = left;
         }
     }
 
@@ -55,6 +60,22 @@ class ServiceUpgradeIT {
         Receipt buy(Order order) throws SoldOut;
 
         Source<Integer, NotUsed> count(int to);
+
+        /** Fails after its first element. */
+        Source<Receipt, NotUsed> receipts(Order order);
+
+        String tenant();
+    }
+
+    /** What the released version lacks; only nodes of the present one load this class. */
+    private static final class Tenants {
+        static void addTo(NodeBuilder node) {
+            node.interceptCalls(call -> call.putBaggage("tenant", "acme"));
+        }
+
+        static String current() {
+            return RequestContext.current().orElseThrow().baggage().getOrDefault("tenant", "none");
+        }
     }
 
     /** A program that uses only what the released version has. It calls the service for each line of its input. */
@@ -63,7 +84,7 @@ class ServiceUpgradeIT {
         @Override
         public Receipt buy(Order order) throws SoldOut {
             if (order.sizes().isEmpty()) {
-                throw new SoldOut("no " + order.item());
+                throw new SoldOut("no " + order.item(), 3);
             }
             return new Receipt(order, name);
         }
@@ -73,22 +94,53 @@ class ServiceUpgradeIT {
             return Source.range(1, to);
         }
 
+        @Override
+        public Source<Receipt, NotUsed> receipts(Order order) {
+            return Source.range(1, 2).map(number -> {
+                if (number == 2) {
+                    throw new IllegalStateException("out of paper");
+                }
+                return new Receipt(order, name);
+            });
+        }
+
+        @Override
+        public String tenant() {
+            return name.startsWith("new") ? Tenants.current() : "none";
+        }
+
         /** Takes the node's name and its configuration. */
         public static void main(String[] arguments) throws Exception {
-            Swell swell = Swell.node(ConfigFactory.parseString(arguments[1]))
-                    .service("shop", Shop.class, replica -> new ShopNode(arguments[0]))
-                    .start();
+            NodeBuilder node = EchoedValues.register(Swell.node(ConfigFactory.parseString(arguments[1])))
+                    .service("shop", Shop.class, replica -> new ShopNode(arguments[0]));
+            if (arguments[0].startsWith("new")) {
+                Tenants.addTo(node);
+            }
+            Swell swell = node.start();
             System.out.println("url=" + swell.http().orElseThrow());
             Shop shop = swell.client("shop", Shop.class);
             BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-            while (input.readLine() != null) {
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
                 try {
-                    System.out.println("java: " + call(shop, swell));
+                    System.out.println(
+                            "java: " + (line.equals("values") ? sendValues(shop, swell) : call(shop, swell)));
                 } catch (Exception e) {
                     System.out.println("java: " + e);
                 }
             }
             Runtime.getRuntime().halt(0);
+        }
+
+        private static String sendValues(Shop shop, Swell swell) throws Exception {
+            Order order = new Order("tea", List.of(), Optional.empty(), BigDecimal.ONE);
+            List<String> streamed = shop.receipts(order)
+                    .map(receipt -> "same order " + receipt.order().equals(order))
+                    .recover(Exception.class, () -> "failed")
+                    .runWith(Sink.seq(), swell.system())
+                    .toCompletableFuture()
+                    .get(LONG.toSeconds(), TimeUnit.SECONDS);
+            return "stream %s, tenant %s, differences %s"
+                    .formatted(streamed, shop.tenant(), EchoedValues.differences(swell));
         }
 
         private static String call(Shop shop, Swell swell) throws Exception {
@@ -106,7 +158,7 @@ class ServiceUpgradeIT {
                         .formatted(
                                 receipt.order().equals(order),
                                 numbers.equals(numbers()),
-                                e.getMessage(),
+                                e.getMessage() + " " + e.left,
                                 receipt.node());
             }
         }
@@ -131,6 +183,7 @@ class ServiceUpgradeIT {
                 List.of(start("old-caller", "handle", released), start("new-caller", "handle", present));
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("old-host");
+            assertValuesArrive(caller, "none");
         }
 
         ForkedJvm newHost = start("new-host", "controller, handle, replica", present);
@@ -147,6 +200,19 @@ class ServiceUpgradeIT {
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("new-host");
         }
+        assertValuesArrive(callers.get(0), "none");
+        assertValuesArrive(callers.get(1), "acme");
+        for (ForkedJvm node : nodes) {
+            assertThat(node.output().all()).noneMatch(line -> line.contains("Failed to deserialize"));
+        }
+    }
+
+    /** Between two nodes of the released version, this shows that the values arrived whole before. */
+    private static void assertValuesArrive(ForkedJvm caller, String tenant) {
+        int from = caller.output().position();
+        caller.send("values");
+        assertThat(caller.output().awaitFrom(from, "its values", LONG, line -> line.startsWith("java: ")))
+                .isEqualTo("java: stream [same order true, failed], tenant " + tenant + ", differences []");
     }
 
     /** Returns the name of the node that answered the call from Java. */
@@ -154,7 +220,7 @@ class ServiceUpgradeIT {
         int from = caller.output().position();
         caller.send("call");
         String java = caller.output().awaitFrom(from, "its answers", LONG, line -> line.startsWith("java: "));
-        assertThat(java).as(caller::tail).startsWith("java: same order true, whole stream true, no milk, by ");
+        assertThat(java).as(caller::tail).startsWith("java: same order true, whole stream true, no milk 3, by ");
 
         String order = "{\"item\":\"tea\",\"sizes\":[2,1],\"due\":\"2027-01-02\",\"price\":1.50}";
         assertThat(post(caller, "buy", order).body()).startsWith("{\"order\":" + order + ",\"node\":");
@@ -195,6 +261,8 @@ class ServiceUpgradeIT {
                   cluster.state-folder = null
                   handle.request-timeout = 2m
                   http { enabled = true, port = 0 }
+                  deployments { echo.replicas = 1, echo-handler.replicas = 1 }
+                  replica-host.resources.cpu = 10
                   deployments.shop { http = true, replicas = 1 }
                 }
                 """
