@@ -21,6 +21,7 @@ final class CollectionCodec implements Codec {
     record Entries(List<@Nullable Object> keys, List<@Nullable Object> values, boolean areIncomplete) {}
 
     private final CollectionKind kind;
+    private final boolean isMap;
     private final TypeCodec keys;
     private final TypeCodec values;
     private final TypeCodec setting;
@@ -29,6 +30,7 @@ final class CollectionCodec implements Codec {
         Class<?> generic = kind.isMap() ? Map.class : Iterable.class;
         JavaType parent = type.findSuperType(generic);
         this.kind = kind;
+        this.isMap = kind.isMap();
         this.keys = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(0));
         this.values = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(1));
         this.setting = kind.setting() == CollectionSetting.CONSTANT
@@ -52,8 +54,9 @@ final class CollectionCodec implements Codec {
         }
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
         out.cbor().writeStartArray();
-        Object given = settingOf(value);
+        Object given = null;
         if (kind.setting() != CollectionSetting.NONE) {
+            given = settingOf(value);
             writeSetting(given, out);
         }
         if (value.getClass() != kind.type() || kind.setting() == CollectionSetting.COMPARATOR_BEHIND) {
@@ -100,12 +103,12 @@ final class CollectionCodec implements Codec {
     }
 
     void writeEntries(Object collection, ValueWriter out) {
-        if (!(collection instanceof Map<?, ?> map)) {
+        if (!isMap) {
             ArrayCodec.writeAll((Iterable<?>) collection, keys, out);
             return;
         }
         int index = 0;
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
+        for (Map.Entry<?, ?> entry : ((Map<?, ?>) collection).entrySet()) {
             String part = ".key";
             try {
                 keys.write(entry.getKey(), out);
@@ -137,12 +140,12 @@ final class CollectionCodec implements Codec {
     /** To the end of the array. */
     Entries readEntries(ValueReader in) throws IOException {
         int references = in.referencesInCycles();
-        if (!kind.isMap()) {
+        if (!isMap) {
             List<@Nullable Object> elements = ArrayCodec.readAll(keys, in);
             return new Entries(
                     elements,
                     List.of(),
-                    kind.looksIntoKeys() && in.isInCycle() && in.referencesInCycles() > references);
+                    in.isInCycle() && in.referencesInCycles() > references && kind.looksIntoKeys());
         }
         List<@Nullable Object> allKeys = new ArrayList<>();
         List<@Nullable Object> allValues = new ArrayList<>();
@@ -161,8 +164,8 @@ final class CollectionCodec implements Codec {
     }
 
     private static Object create(CollectionKind kind, @Nullable Object setting, Entries entries) {
-        if (kind.type() == ArrayList.class) {
-            return entries.keys;
+        if (kind.isFromList()) {
+            return kind.finish().apply(entries.keys);
         }
         Object filled = kind.empty().apply(setting, entries.keys);
         fill(filled, entries.keys, entries.values);
@@ -225,6 +228,11 @@ final class CollectionCodec implements Codec {
     @SuppressWarnings("ReferenceEquality") // they are the objects that were added
     private static boolean hasOrder(Object collection, Entries entries) {
         Iterator<?> present = keysOf(collection).iterator();
-        return entries.keys.stream().allMatch(key -> present.next() == key);
+        for (Object key : entries.keys) {
+            if (present.next() != key) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -65,9 +65,11 @@ record CollectionKind(
 
     private static final Map<Class<?>, CollectionKind> ALL = new LinkedHashMap<>();
 
+    private static final BiFunction<@Nullable Object, List<@Nullable Object>, Object> EMPTY_LIST =
+            (none, elements) -> new ArrayList<>();
+
     static {
         Stream.<Supplier<Object>>of(
-                        ArrayList::new,
                         LinkedList::new,
                         ArrayDeque::new,
                         Vector::new,
@@ -82,7 +84,7 @@ record CollectionKind(
                         WeakHashMap::new,
                         Hashtable::new)
                 .forEach(CollectionKind::plain);
-        CollectionKind list = ALL.get(ArrayList.class);
+        CollectionKind list = add(ArrayList.class, CollectionSetting.NONE, EMPTY_LIST, null);
         CollectionKind set = plain(LinkedHashSet::new);
         CollectionKind map = add(
                 LinkedHashMap.class,
@@ -193,6 +195,11 @@ record CollectionKind(
                 (none, keys) -> Creators.createEmpty(empty),
                 it -> it,
                 null);
+    }
+
+    /** Whether {@code finish} takes any {@code ArrayList} of the elements. */
+    boolean isFromList() {
+        return empty == EMPTY_LIST;
     }
 
     boolean isMap() {

@@ -145,7 +145,7 @@ final class ObjectCodec implements Codec {
             out.cbor().writeEndArray();
             out.leave();
         }
-        out.endObject(value);
+        out.endObject();
     }
 
     /** Only a constructor can set a comparator, a capacity, an access order or defaults. */
@@ -180,6 +180,7 @@ final class ObjectCodec implements Codec {
         int number = in.number();
         Object known = in.known(number);
         if (known != null) { // within an object that was skipped at first
+            in.cbor().nextToken();
             skipFields(in);
             return known;
         }
@@ -193,7 +194,7 @@ final class ObjectCodec implements Codec {
             in.fillFrom(mark);
             object = Objects.requireNonNull(creator).create(values);
             in.begin(number, object);
-        } else if (creator != null && Arrays.asList(values).stream().anyMatch(it -> it == SentFields.ABSENT)) {
+        } else if (creator != null && SentFields.lacksOne(values)) {
             addInitialValues(values, creator);
         }
         setFields(object, values);

@@ -47,7 +47,6 @@ final class RecordCodec implements Codec {
     @Override
     public Object read(ValueReader in) throws IOException {
         in.expect(JsonToken.START_OBJECT, type);
-        in.cbor().nextToken();
         int mark = in.fillings();
         @Nullable Object[] values = fields.read(in, "");
         in.fillFrom(mark);

@@ -6,71 +6,78 @@ import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /** The codecs of the classes that CBOR has items for, and of enums. */
 final class Scalars {
 
-    private interface Writing<T> {
-        void write(CBORGenerator out, T value) throws IOException;
+    /** One class for all, so that the JIT compiler can inline it where most values pass. */
+    enum Item implements Codec {
+        BOOLEAN(Boolean.class, JsonToken.VALUE_TRUE, JsonToken.VALUE_FALSE),
+        BYTE(Byte.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
+        SHORT(Short.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
+        CHARACTER(Character.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
+        INTEGER(Integer.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
+        LONG(Long.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
+        FLOAT(Float.class, JsonToken.VALUE_NUMBER_FLOAT, JsonToken.VALUE_NUMBER_INT),
+        DOUBLE(Double.class, JsonToken.VALUE_NUMBER_FLOAT, JsonToken.VALUE_NUMBER_INT),
+        TEXT(String.class, JsonToken.VALUE_STRING, JsonToken.VALUE_EMBEDDED_OBJECT),
+        BYTES(byte[].class, JsonToken.VALUE_EMBEDDED_OBJECT, JsonToken.VALUE_EMBEDDED_OBJECT),
+        LONGS(long[].class, JsonToken.START_ARRAY, JsonToken.START_ARRAY);
+
+        private final Class<?> type;
+        private final JsonToken usual;
+        private final JsonToken other;
+
+        Item(Class<?> type, JsonToken usual, JsonToken other) {
+            this.type = type;
+            this.usual = usual;
+            this.other = other;
+        }
+
+        @Override
+        public void write(Object value, ValueWriter out) throws IOException {
+            CBORGenerator cbor = out.cbor();
+            switch (this) {
+                case BOOLEAN -> cbor.writeBoolean((Boolean) value);
+                case BYTE, SHORT, INTEGER -> cbor.writeNumber(((Number) value).intValue());
+                case CHARACTER -> cbor.writeNumber((int) ((Character) value).charValue());
+                case LONG -> cbor.writeNumber(((Long) value).longValue());
+                case FLOAT -> cbor.writeNumber(((Float) value).floatValue());
+                case DOUBLE -> cbor.writeNumber(((Double) value).doubleValue());
+                case TEXT -> writeText(cbor, (String) value);
+                case BYTES -> cbor.writeBinary((byte[]) value);
+                case LONGS -> cbor.writeArray((long[]) value, 0, ((long[]) value).length);
+            }
+        }
+
+        @Override
+        public Object read(ValueReader in) throws IOException {
+            CBORParser cbor = in.cbor();
+            if (cbor.currentToken() != usual) {
+                in.expect(other, type);
+            }
+            return switch (this) {
+                case BOOLEAN -> cbor.getBooleanValue();
+                case BYTE -> cbor.getByteValue();
+                case SHORT -> cbor.getShortValue();
+                case CHARACTER -> (char) cbor.getIntValue();
+                case INTEGER -> cbor.getIntValue();
+                case LONG -> cbor.getLongValue();
+                case FLOAT -> cbor.getFloatValue();
+                case DOUBLE -> cbor.getDoubleValue();
+                case TEXT -> readText(cbor);
+                case BYTES -> cbor.getBinaryValue();
+                case LONGS -> readLongs(cbor);
+            };
+        }
     }
 
-    private interface Reading<T> {
-        T read(CBORParser in) throws IOException;
-    }
-
-    private static final Map<Class<?>, Codec> ALL = new HashMap<>();
-
-    static {
-        JsonToken whole = JsonToken.VALUE_NUMBER_INT;
-        JsonToken fraction = JsonToken.VALUE_NUMBER_FLOAT;
-        JsonToken binary = JsonToken.VALUE_EMBEDDED_OBJECT;
-        add(
-                Boolean.class,
-                JsonToken.VALUE_TRUE,
-                JsonToken.VALUE_FALSE,
-                CBORGenerator::writeBoolean,
-                CBORParser::getBooleanValue);
-        add(Byte.class, whole, whole, (out, it) -> out.writeNumber(it.intValue()), CBORParser::getByteValue);
-        add(Short.class, whole, whole, (out, it) -> out.writeNumber(it.intValue()), CBORParser::getShortValue);
-        add(Character.class, whole, whole, (out, it) -> out.writeNumber((int) it.charValue()), in ->
-                (char) in.getIntValue());
-        add(Integer.class, whole, whole, (out, it) -> out.writeNumber(it.intValue()), CBORParser::getIntValue);
-        add(Long.class, whole, whole, (out, it) -> out.writeNumber(it.longValue()), CBORParser::getLongValue);
-        add(Float.class, fraction, whole, (out, it) -> out.writeNumber(it.floatValue()), CBORParser::getFloatValue);
-        add(Double.class, fraction, whole, (out, it) -> out.writeNumber(it.doubleValue()), CBORParser::getDoubleValue);
-        add(String.class, JsonToken.VALUE_STRING, binary, Scalars::writeText, Scalars::readText);
-        add(byte[].class, binary, binary, CBORGenerator::writeBinary, CBORParser::getBinaryValue);
-        add(
-                long[].class,
-                JsonToken.START_ARRAY,
-                JsonToken.START_ARRAY,
-                (out, it) -> out.writeArray(it, 0, it.length),
-                Scalars::readLongs);
-    }
+    private static final Map<Class<?>, Codec> ALL =
+            Arrays.stream(Item.values()).collect(Collectors.toUnmodifiableMap(it -> it.type, it -> it));
 
     private Scalars() {}
-
-    private static <T> void add(
-            Class<T> type, JsonToken usual, JsonToken other, Writing<T> writing, Reading<T> reading) {
-        ALL.put(type, new Codec() {
-            @Override
-            public void write(Object value, ValueWriter out) throws IOException {
-                writing.write(out.cbor(), type.cast(value));
-            }
-
-            @Override
-            public Object read(ValueReader in) throws IOException {
-                if (in.cbor().currentToken() != usual) {
-                    in.expect(other, type);
-                }
-                return reading.read(in.cbor());
-            }
-        });
-    }
 
     static Map<Class<?>, Codec> all() {
         return ALL;
@@ -106,11 +113,15 @@ final class Scalars {
     }
 
     private static long[] readLongs(CBORParser in) throws IOException {
-        LongStream.Builder numbers = LongStream.builder();
+        long[] numbers = new long[2]; // most are a time or a UUID
+        int count = 0;
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            numbers.add(in.getLongValue());
+            if (count == numbers.length) {
+                numbers = Arrays.copyOf(numbers, 2 * count);
+            }
+            numbers[count++] = in.getLongValue();
         }
-        return numbers.build().toArray();
+        return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
     }
 
     /** By the names of the constants. */

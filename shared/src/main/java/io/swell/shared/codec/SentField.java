@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -108,8 +109,8 @@ final class SentField {
         return annotations.stream().filter(type::isInstance).map(type::cast);
     }
 
-    String name() {
-        return name.getValue();
+    SerializedString encodedName() {
+        return name;
     }
 
     Class<?> rawType() {
@@ -200,7 +201,7 @@ final class SentField {
     @Nullable
     Object read(ValueReader in) {
         try {
-            return in.cbor().nextToken().isScalarValue()
+            return in.cbor().nextToken() == JsonToken.VALUE_EMBEDDED_OBJECT
                             && way() == Way.BY_JACKSON
                             && in.cbor().getEmbeddedObject() instanceof byte[] bytes
                     ? byJackson().read(bytes)

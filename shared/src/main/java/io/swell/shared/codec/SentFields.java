@@ -2,6 +2,7 @@ package io.swell.shared.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class SentFields {
     }
 
     /**
-     * Reads from the current field to the end of the object.
+     * Reads to the end of the object, from the current token if that is a field's name or the end, and otherwise from the next one.
      *
      * @param stop the name of a field at which to stop earlier
      * @return by place; {@link #ABSENT} for those that were not sent
@@ -63,7 +64,20 @@ final class SentFields {
     @Nullable
     Object[] read(ValueReader in, String stop) throws IOException {
         @Nullable Object[] values = new Object[fields.size()];
-        Arrays.fill(values, ABSENT);
+        int inOrder = 0;
+        CBORParser cbor = in.cbor();
+        if (cbor.currentToken() != JsonToken.FIELD_NAME && cbor.currentToken() != JsonToken.END_OBJECT) {
+            // The same version of the class sends its fields in this order, which saves looking up their names.
+            while (inOrder < values.length
+                    && cbor.nextFieldName(fields.get(inOrder).encodedName())) {
+                values[inOrder] = fields.get(inOrder).read(in);
+                inOrder++;
+            }
+            if (inOrder == values.length) {
+                cbor.nextToken();
+            }
+        }
+        Arrays.fill(values, inOrder, values.length, ABSENT);
         while (in.cbor().currentToken() == JsonToken.FIELD_NAME
                 && !in.cbor().currentName().equals(stop)) {
             int place = placeOf(in.cbor().currentName());
@@ -76,6 +90,15 @@ final class SentFields {
             in.cbor().nextToken();
         }
         return values;
+    }
+
+    static boolean lacksOne(@Nullable Object[] values) {
+        for (Object value : values) {
+            if (value == ABSENT) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The value for a constructor's parameter. */

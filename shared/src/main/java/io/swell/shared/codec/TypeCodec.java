@@ -1,6 +1,7 @@
 package io.swell.shared.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -42,8 +43,18 @@ public final class TypeCodec {
      *
      * @param sent the class that arrives, or whose conversion applies
      * @param name null if the place implies it
+     * @param isDeclared whether the application had named the class by then
      */
-    private record Variant(Class<?> actual, Class<?> sent, @Nullable String name, Codec codec) {}
+    private record Variant(
+            Class<?> actual, Class<?> sent, @Nullable SerializedString name, boolean isDeclared, Codec codec) {
+
+        Variant(Class<?> actual, Codec codec) {
+            this(actual, actual, null, true, codec);
+        }
+    }
+
+    /** How the objects are read that a message gives this name. */
+    private record Named(String name, Class<?> sent, Codec codec) {}
 
     private final ValueCodecs codecs;
     private final JavaType type;
@@ -55,6 +66,7 @@ public final class TypeCodec {
     /** Most places only ever hold one class. */
     private volatile @Nullable Variant first;
 
+    private volatile @Nullable Named firstNamed;
     private volatile @Nullable Codec implied;
 
     TypeCodec(ValueCodecs codecs, JavaType type) {
@@ -110,10 +122,15 @@ public final class TypeCodec {
             }
             Variant variant = variantOf(value.getClass());
             if (variant.name == null) {
-                variant.codec.write(value, out);
+                if (variant.codec instanceof Scalars.Item item) { // a direct call
+                    item.write(value, out);
+                } else {
+                    variant.codec.write(value, out);
+                }
                 return;
+            } else if (!variant.isDeclared) {
+                codecs.classes().sending(variant.sent, out.onlyDeclared());
             }
-            codecs.classes().sending(variant.sent, out.onlyDeclared());
             out.beginNamed(variant.name);
             variant.codec.write(value, out);
             out.endNamed();
@@ -127,7 +144,10 @@ public final class TypeCodec {
         if (variant != null && variant.actual == actual) {
             return variant;
         }
-        variant = written.computeIfAbsent(actual, this::newVariant);
+        variant = written.get(actual);
+        if (variant == null) {
+            variant = written.computeIfAbsent(actual, this::newVariant);
+        }
         if (first == null) {
             first = variant;
         }
@@ -136,15 +156,19 @@ public final class TypeCodec {
 
     private Variant newVariant(Class<?> actual) {
         if (!boxed.isAssignableFrom(actual)) {
-            return new Variant(
-                    actual, actual, null, new Codec.Refusing(actual, "a " + boxed.getTypeName() + " is declared"));
+            return new Variant(actual, new Codec.Refusing(actual, "a " + boxed.getTypeName() + " is declared"));
         } else if (HibernateProxies.isOne(actual)) {
-            return new Variant(actual, actual, null, new HibernateProxies(this));
+            return new Variant(actual, new HibernateProxies(this));
         }
         Class<?> sent = codecs.classSent(actual, boxed);
         Codec codec = codecOf(sent);
         boolean isImplied = sent == impliedClass() || byToken.contains(sent) || codec instanceof Codec.Refusing;
-        return new Variant(actual, sent, isImplied ? null : KnownClasses.nameOf(sent), codec);
+        return new Variant(
+                actual,
+                sent,
+                isImplied ? null : new SerializedString(KnownClasses.nameOf(sent)),
+                codecs.classes().isDeclared(sent),
+                codec);
     }
 
     Class<?> impliedClass() {
@@ -153,7 +177,8 @@ public final class TypeCodec {
 
     /** For a subclass, or for a superclass that has a conversion. */
     Codec codecOf(Class<?> sent) {
-        return bySentClass.computeIfAbsent(sent, it -> codecs.codecOf(type, it));
+        Codec known = bySentClass.get(sent);
+        return known != null ? known : bySentClass.computeIfAbsent(sent, it -> codecs.codecOf(type, it));
     }
 
     @Nullable
@@ -162,6 +187,8 @@ public final class TypeCodec {
             JsonToken token = in.cbor().currentToken();
             if (token == JsonToken.VALUE_NULL && !type.isPrimitive()) {
                 return null;
+            } else if (implied instanceof Scalars.Item item) { // their classes are final
+                return item.read(in);
             }
             Object value = token == JsonToken.START_ARRAY && in.cbor().getCurrentTag() == ValueWriter.NAMED
                     ? readNamed(in)
@@ -176,16 +203,29 @@ public final class TypeCodec {
     }
 
     private Object readNamed(ValueReader in) throws IOException {
-        Class<?> sent = codecs.classes().named(String.valueOf(in.cbor().nextTextValue()));
+        Named named = named(String.valueOf(in.cbor().nextTextValue()));
+        in.cbor().nextToken();
+        Object value = named.codec.read(in);
+        if (in.hasElement()) {
+            throw in.mismatch(named.sent);
+        }
+        return value;
+    }
+
+    private Named named(String name) {
+        Named known = firstNamed;
+        if (known != null && known.name.equals(name)) {
+            return known;
+        }
+        Class<?> sent = codecs.classes().named(name);
         if (!boxed.isAssignableFrom(sent) && !sent.isAssignableFrom(boxed)) {
             throw new ValueRefusal("is a " + sent.getTypeName() + ", not a " + boxed.getTypeName());
         }
-        in.cbor().nextToken();
-        Object value = codecOf(sent).read(in);
-        if (in.hasElement()) {
-            throw in.mismatch(sent);
+        Named named = new Named(name, sent, codecOf(sent));
+        if (known == null) {
+            firstNamed = named;
         }
-        return value;
+        return named;
     }
 
     private Codec impliedBy(@Nullable JsonToken token) {
@@ -211,6 +251,7 @@ public final class TypeCodec {
         written.clear();
         bySentClass.clear();
         first = null;
+        firstNamed = null;
         implied = null;
     }
 }

@@ -99,15 +99,13 @@ final class ValueReader {
                         + "; the sender declares another type for it, so add a new field or method in place of changing a type");
     }
 
-    /** The number at the start of an object; -1 if it has none. Ends at the object's first field, or at its end. */
+    /** The number at the start of an object; -1 if it has none. Ends at that number, or else at the first field or the end. */
     int number() throws IOException {
-        if (!ValueWriter.NUMBER.equals(cbor.nextFieldName())) {
+        if (!cbor.nextFieldName(ValueWriter.NUMBER)) {
             return -1;
         }
         cbor.nextToken();
-        int number = cbor.getIntValue();
-        cbor.nextToken();
-        return number;
+        return cbor.getIntValue();
     }
 
     /** The object with this number, if it has been read. */
@@ -144,7 +142,7 @@ final class ValueReader {
             try (CBORParser all = parser(bytes, 1)) {
                 while (all.nextToken() != null) {
                     if (all.currentToken() == JsonToken.FIELD_NAME
-                            && all.currentName().equals(ValueWriter.NUMBER)) {
+                            && all.currentName().equals(ValueWriter.NUMBER.getValue())) {
                         // The object begins with the one byte before its first key.
                         int offset = (int) all.currentTokenLocation().getByteOffset() - 1;
                         offsets.put(all.nextIntValue(-1), offset);

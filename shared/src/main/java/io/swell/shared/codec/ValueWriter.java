@@ -1,5 +1,6 @@
 package io.swell.shared.codec;
 
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,7 @@ final class ValueWriter {
     static final int NAMED = 27;
 
     /** The key of an object's number, which precedes its fields. */
-    static final String NUMBER = "#";
+    static final SerializedString NUMBER = new SerializedString("#");
 
     static final CBORFactory CBOR = new CBORFactory();
 
@@ -43,21 +44,12 @@ final class ValueWriter {
     /** Something whose parts are being written. */
     private record Open(Object value, Created created, int depth, @Nullable Open outer) {}
 
-    private static final class Numbered {
-        private final int number;
-        private boolean isOpen = true;
-
-        Numbered(int number) {
-            this.number = number;
-        }
-    }
-
     private CBORGenerator cbor;
     private boolean onlyDeclared;
     private boolean isTrial;
     private int names;
     private @Nullable Open open;
-    private @Nullable IdentityHashMap<Object, Numbered> numbers;
+    private @Nullable IdentityHashMap<Object, Integer> numbers;
     private final List<Object> inOrder = new ArrayList<>();
 
     private ValueWriter(CBORGenerator cbor, boolean onlyDeclared) {
@@ -83,7 +75,7 @@ final class ValueWriter {
         return onlyDeclared;
     }
 
-    void beginNamed(String name) throws IOException {
+    void beginNamed(SerializedString name) throws IOException {
         names++;
         requireDepth();
         cbor.writeTag(NAMED);
@@ -115,18 +107,16 @@ final class ValueWriter {
     /** Writes the number of an object, and returns whether its fields must follow; {@link #endObject} ends them. */
     boolean beginObject(Object value, Created created) throws IOException {
         if (numbers == null) {
-            numbers = new IdentityHashMap<>(8);
+            numbers = new IdentityHashMap<>();
         }
-        Numbered known = numbers.get(value);
+        Integer known = numbers.get(value);
         if (known != null) {
-            if (known.isOpen) {
-                requireCycleCanBeRead(value);
-            }
-            cbor.writeNumber(known.number);
+            requireNoCycleThroughParts(value);
+            cbor.writeNumber(known);
             return false;
         }
         push(value, created);
-        numbers.put(value, new Numbered(inOrder.size()));
+        numbers.put(value, inOrder.size());
         cbor.writeStartObject();
         cbor.writeFieldName(NUMBER);
         cbor.writeNumber(inOrder.size());
@@ -134,23 +124,24 @@ final class ValueWriter {
         return true;
     }
 
-    void endObject(Object value) throws IOException {
-        Numbered numbered = numbers == null ? null : numbers.get(value);
-        if (numbered != null) {
-            numbered.isOpen = false;
-        }
+    void endObject() throws IOException {
         leave();
         cbor.writeEndObject();
     }
 
-    private void requireCycleCanBeRead(Object first) {
+    /** For an object that occurs again. If it is still open, all that lies between is a cycle. */
+    private void requireNoCycleThroughParts(Object repeated) {
+        Open fromParts = null;
         for (Open it = open; it != null; it = it.outer) {
-            if (it.created == Created.FROM_PARTS) {
-                throw new ValueRefusal(
-                        "is part of a cycle through a " + it.value.getClass().getTypeName()
-                                + ", which can only be created from complete parts; send an id in place of the reference back,"
-                                + " or make that field transient");
-            } else if (it.value == first) {
+            if (fromParts == null && it.created == Created.FROM_PARTS) {
+                fromParts = it;
+            }
+            if (it.value == repeated && fromParts != null) {
+                throw new ValueRefusal("is part of a cycle through a "
+                        + fromParts.value.getClass().getTypeName()
+                        + ", which can only be created from complete parts; send an id in place of the reference back,"
+                        + " or make that field transient");
+            } else if (it.value == repeated) {
                 return;
             }
         }
