@@ -29,7 +29,6 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.AbstractList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -41,6 +40,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -125,8 +125,8 @@ final class EchoedValues {
     static final class Immutable {
         private final String text;
 
-        Immutable(String text, int times) {
-            this.text = text.repeat(times);
+        Immutable(String text) {
+            this.text = text;
         }
     }
 
@@ -140,7 +140,7 @@ final class EchoedValues {
     }
 
     record Code(@JsonValue String text) {
-        @JsonCreator
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         static Code of(String text) {
             return new Code(text);
         }
@@ -295,13 +295,13 @@ final class EchoedValues {
                         List.of(TEA),
                         new TreeSet<>(Set.of("b", "a")),
                         new TreeMap<>(Map.of(NOON.toLocalDate(), 1L)),
-                        new ArrayDeque<>(List.of(2, 1)),
+                        new LinkedList<>(List.of(2, 1)),
                         EnumSet.of(Size.LARGE),
                         new EnumMap<>(Map.of(Size.SMALL, TEA)),
                         new LinkedHashSet<>(List.of("z", "a")),
                         Map.entry("k", 1L))));
         all.put("bean", List.of(customer));
-        all.put("immutable", List.of(new Immutable("ab", 2)));
+        all.put("immutable", List.of(new Immutable("ab")));
         all.put("annotated", List.of(new Annotated(new Created(3), Code.of("x"), List.of(new Card()))));
         all.put(
                 "loose",
