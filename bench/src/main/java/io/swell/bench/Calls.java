@@ -44,13 +44,18 @@ final class Calls implements Bench {
         }
     }
 
-    /** Calls of all kinds to the same node, with as many in flight. */
-    private record Group(Kind swell, Kind service, Kind behavior, Kind ask, Kind entity, @Nullable Kind otherVersion) {
+    /**
+     * Calls of all kinds to the same node, with as many in flight.
+     *
+     * @param otherVersion its calls of a handle and of a service, or none
+     */
+    private record Group(Kind swell, Kind service, Kind behavior, Kind ask, Kind entity, List<Kind> otherVersion) {
 
+        /** Those that are compared follow each other. */
         List<Kind> kinds() {
-            return otherVersion == null
+            return otherVersion.isEmpty()
                     ? List.of(swell, service, behavior, ask, entity)
-                    : List.of(swell, service, behavior, ask, entity, otherVersion);
+                    : List.of(otherVersion.get(0), swell, service, otherVersion.get(1), behavior, ask, entity);
         }
     }
 
@@ -75,8 +80,9 @@ final class Calls implements Bench {
                             new Kind("ask of an actor", nodes, "ask", to, inFlight),
                             new Kind("ask of a sharded entity", nodes, "entity", to, inFlight),
                             others == null
-                                    ? null
-                                    : new Kind("call of the other version", others, "swell", to, inFlight)));
+                                    ? List.of()
+                                    : List.of(new Kind("call of the other version", others, "swell", to, inFlight),
+                                    new Kind("call of the other version's service", others, "service", to, inFlight))));
                 }
             }
             measure(groups, call.quick());
@@ -133,15 +139,13 @@ final class Calls implements Bench {
                         group.swell().inFlight() == 1 ? MOST_TIMES_ASK_ALONE : MOST_TIMES_ASK,
                         group.swell().micros().dividedBy(group.ask().micros()).median()));
             }
-            if (group.otherVersion() != null) {
+            for (Kind other : group.otherVersion()) {
+                Kind own = other.name().equals("service") ? group.service() : group.swell();
                 report.must(Must.atMost(
-                        "call " + where,
+                        own.title() + " " + where,
                         "times the other version",
                         MOST_TIMES_OTHER_VERSION,
-                        group.swell()
-                                .micros()
-                                .dividedBy(group.otherVersion().micros())
-                                .median()));
+                        own.micros().dividedBy(other.micros()).median()));
             }
         }
         return report.table(table);

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
-/** The services of a {@link CallNode}: an echo, and a model with and without batches. Older versions of Swell cannot load this class. */
+/** The services of a {@link CallNode}: an echo, and a model with and without batches. It uses only what version 0.3 has. */
 public final class BenchServices {
 
     /** What the model needs for any batch. */

@@ -33,8 +33,8 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has two deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities and services. They are left out
- * in a JVM with another version of Swell, whose class path may not contain them.
+ * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out in a JVM
+ * with another version of Swell, which only runs the calls that are compared.
  */
 public final class CallNode {
 
@@ -71,12 +71,10 @@ public final class CallNode {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
         ActorSystem<Void> system = NodeMain.start(BenchNode.config(
-                port, callerPort, roles, CONFIGURATION + (hasEntities ? BenchServices.CONFIGURATION : "")));
+                port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
-        if (hasEntities) {
-            BenchServices.start(Swell.get(system), node, callable);
-        }
+        BenchServices.start(Swell.get(system), node, callable);
         ActorRef<Ask> unused = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));
