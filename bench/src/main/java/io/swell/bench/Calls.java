@@ -81,8 +81,14 @@ final class Calls implements Bench {
                             new Kind("ask of a sharded entity", nodes, "entity", to, inFlight),
                             others == null
                                     ? List.of()
-                                    : List.of(new Kind("call of the other version", others, "swell", to, inFlight),
-                                    new Kind("call of the other version's service", others, "service", to, inFlight))));
+                                    : List.of(
+                                            new Kind("call of the other version", others, "swell", to, inFlight),
+                                            new Kind(
+                                                    "call of the other version's service",
+                                                    others,
+                                                    "service",
+                                                    to,
+                                                    inFlight))));
                 }
             }
             measure(groups, call.quick());

@@ -70,8 +70,8 @@ public final class CallNode {
     private CallNode(int port, int callerPort, int peerPort, boolean hasEntities) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
-        ActorSystem<Void> system = NodeMain.start(BenchNode.config(
-                port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION));
+        ActorSystem<Void> system =
+                NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
         BenchServices.start(Swell.get(system), node, callable);

@@ -270,8 +270,7 @@ public final class ValueCodecs implements ValueTypes {
         if (KnownClasses.isOfJava(raw)) {
             return new Codec.Refusing(
                     raw,
-                    "it has no meaning in another process; send its data, make the field transient, or "
-                            + Cures.CONVERT);
+                    "the JDK does not open its fields; send its data, make the field transient, or " + Cures.CONVERT);
         } else if (isAbstract(raw)) {
             return new Codec.Refusing(raw, "its classes are not known; " + Cures.nameSubclasses(raw));
         } else if (raw.isAnonymousClass()) {
