@@ -175,8 +175,8 @@ class ServiceGuidesIT {
 
         assertThatThrownBy(() -> SwellTestKit.start(
                         config, node -> node.service("directory", Directory.class, replica -> X500Principal::new)))
-                .satisfies(refusal ->
-                        printed.add(refusal.getMessage().replace(getClass().getName() + "$", "")));
+                .satisfies(refusal -> printed.add(
+                        String.valueOf(refusal.getMessage()).replace(getClass().getName() + "$", "")));
 
         assertOutputIsOn("value-modules");
     }

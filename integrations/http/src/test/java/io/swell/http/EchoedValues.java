@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * A value of each kind that the released version sends whole, and a service and a handler that return them. It runs on both versions,
  * so it uses only what the released one has.
  */
-@SuppressWarnings({"UnusedVariable", "JavaUtilDate"}) // fields are read by reflection
+@SuppressWarnings({"UnusedVariable", "JavaUtilDate", "JdkObsolete"}) // fields are read by reflection
 final class EchoedValues {
 
     enum Size {

@@ -65,6 +65,7 @@ record CollectionKind(
 
     private static final Map<Class<?>, CollectionKind> ALL = new LinkedHashMap<>();
 
+    @SuppressWarnings("UnnecessaryLambda") // isFromList compares its identity
     private static final BiFunction<@Nullable Object, List<@Nullable Object>, Object> EMPTY_LIST =
             (none, elements) -> new ArrayList<>();
 
