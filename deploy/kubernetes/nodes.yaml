@@ -23,7 +23,7 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: swell
-      # Replicas are replaced on other pods and finish their requests: docs/operations.md, "End a node".
+      # Replicas are replaced on other pods and finish their requests: docs/restarts.md.
       terminationGracePeriodSeconds: 120
       securityContext:
         runAsNonRoot: true

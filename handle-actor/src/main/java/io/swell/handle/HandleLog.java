@@ -26,7 +26,7 @@ final class HandleLog {
 
     static void lostWithReplica(HandleId handle, ReplicaId replica, int requests) {
         LOG.warn(
-                "Replica ended while it had requests. They fail unless they are idempotent; see docs/calls.md. handle={} replica={} requests={}",
+                "Replica ended while it had requests. They fail unless they are idempotent; see docs/retries.md. handle={} replica={} requests={}",
                 handle,
                 replica,
                 requests);

@@ -111,7 +111,9 @@ class ManualExamplesTest {
                     Files.createTempFile(folder, "example", ".conf"),
                     withoutEnvironment + (isOfANode ? "swell.deployments.any {}" : "")); // check demands one
             CommandRun check = CommandRun.of("check", file);
-            if (check.code() != ExitCode.OK) {
+            boolean lacksOnlyTheReadersClasses =
+                    check.err().lines().allMatch(line -> line.contains("is not on the class path"));
+            if (check.code() != ExitCode.OK && !lacksOnlyTheReadersClasses) {
                 refused.add(block + "\n" + check.err());
             }
         }

@@ -1,13 +1,11 @@
 package io.swell.postgres;
 
-import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swell.postgres.PostgresQueue.Job;
+import io.swell.testsupport.ManualPage;
 import io.swell.testsupport.PostgresServer;
 import io.swell.worker.QueueListener;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -19,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,17 +74,7 @@ abstract class WithPostgres {
 
     /** The block of SQL in the manual that begins so. */
     static String documented(String beginning) throws Exception {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("docs/workers.md"))) {
-            root = requireNonNull(root.getParent(), "no docs/workers.md");
-        }
-        return Pattern.compile("(?s)```sql\\s+(" + beginning + ".*?)```")
-                .matcher(Files.readString(root.resolve("docs/workers.md")))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1)
-                .replace("images", "jobs");
+        return new ManualPage("postgres.md").block("sql", beginning).replace("images", "jobs");
     }
 
     <T extends AutoCloseable> T closing(T resource) {

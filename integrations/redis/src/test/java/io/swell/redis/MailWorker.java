@@ -1,0 +1,22 @@
+package io.swell.redis;
+
+import io.swell.Swell;
+import io.swell.worker.QueueWorker;
+import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.resps.StreamEntry;
+
+/** The program of docs/redis.md. */
+public class MailWorker {
+
+    public static void main(String[] args) {
+        JedisPooled redis = new JedisPooled(args[0]);
+
+        Swell.node()
+                .worker("mail", replica -> QueueWorker.of(new RedisQueue(redis, "mails", "senders"), MailWorker::send))
+                .start();
+    }
+
+    static void send(StreamEntry job) {
+        System.out.println("sent a mail to " + job.getFields().get("to"));
+    }
+}

@@ -1,0 +1,39 @@
+package io.swell.testsupport;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/**
+ * A page of the manual, for tests that run its examples.
+ *
+ * @param name of its file in {@code docs}
+ */
+public record ManualPage(String name) {
+
+    /** The first block in this language that begins with this text. */
+    public String block(String language, String beginning) throws IOException {
+        Path root = Path.of("").toAbsolutePath();
+        while (!Files.exists(root.resolve("docs").resolve(name))) {
+            root = requireNonNull(root.getParent(), "no page " + name);
+        }
+        return Pattern.compile("(?s)```" + language + "\n(" + Pattern.quote(beginning) + ".*?)```")
+                .matcher(Files.readString(root.resolve("docs").resolve(name)))
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(name + " has no " + language + " that begins with " + beginning))
+                .group(1);
+    }
+
+    /** Runs a program with the page's first configuration, on free ports. */
+    public ForkedJvm start(Path folder, Class<?> program, String... arguments) throws IOException {
+        Path config = Files.writeString(folder.resolve("application.conf"), block("hocon", ""));
+        return ForkedJvm.of(program, arguments)
+                .jvmFlags(
+                        "-Dconfig.file=" + config, "-Dakka.remote.artery.canonical.port=0", "-Dswell.management.port=0")
+                .start(program.getSimpleName());
+    }
+}
