@@ -3,3 +3,18 @@ swell:
   deployments.word-count:
     http: true
     autoscaling: { max-replicas: 10, slo.wait: 500ms }
+
+  deployments.counter.autoscaling: { max-replicas: 4, backlog.drain-within: 1m }
+
+  spring:
+    propagate.user: true
+    calls-in-transactions: refuse
+
+spring:
+  datasource: { url: "jdbc:postgresql://localhost/words", username: words }
+  sql.init.mode: always
+  mvc.problemdetails.enabled: true
+  # Without SPRING_SECURITY_USER_PASSWORD, the log names a random one.
+  security.user: { name: ann, roles: EDITOR }
+
+management.endpoint.health: { probes.enabled: true, show-details: when-authorized }

@@ -30,9 +30,11 @@ class ManualTest {
     private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/.-]+\\.md");
     private static final Pattern KEY = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
 
-    /** Attributes of traces, a package and files, which look like keys. */
+    /** Attributes of traces, observations, a package and files, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
             "swell.deployment",
+            "swell.client.calls",
+            "swell.server.calls",
             "swell.job",
             "swell.replica",
             "swell.method",
@@ -144,6 +146,8 @@ class ManualTest {
     private static Set<String> keys() {
         Set<String> keys = new TreeSet<>();
         collect(".swell", ConfigFactory.defaultReference().getObject("swell"), keys);
+        Path ofStarter = ROOT.resolve("integrations/spring-boot/src/main/resources/reference.conf");
+        collect(".swell", ConfigFactory.parseFile(ofStarter.toFile()).getObject("swell"), keys);
         return keys;
     }
 

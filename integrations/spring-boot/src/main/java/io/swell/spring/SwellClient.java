@@ -11,7 +11,7 @@ import org.springframework.beans.factory.annotation.Value;
  * Injects a client of a deployment, which may run in another application. The parameter or field has the type of a service's
  * interface, of a {@link io.swell.handle.DeploymentHandle} with its type arguments, or of {@link io.swell.JsonClient}.
  *
- * <p>Injections of one deployment and type share their client, so do not close it.
+ * <p>The client is a bean, which tests can mock or spy on. Injections of one deployment and type share it, so do not close it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -5,8 +5,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.context.annotation.Scope;
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.stereotype.Component;
 
@@ -15,16 +13,22 @@ import org.springframework.stereotype.Component;
  * io.swell.replica.RequestHandler} or {@link io.swell.worker.QueueWorker}.
  *
  * <p>Each replica has its own instance, which is destroyed when the replica stops. Besides beans, it can inject its {@link
- * io.swell.replica.ReplicaContext}. Other beans cannot inject an instance: for the service's interface they get a client.
+ * io.swell.replica.ReplicaContext}. Other beans cannot inject an instance: a client of the service takes its place, with its name,
+ * qualifiers and order. With {@code swell.enabled=false}, and in a test slice, it is a plain bean.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Component
-@Scope(BeanDefinition.SCOPE_PROTOTYPE)
 public @interface SwellDeployment {
 
     /** The name of the deployment. On a class it is also the name of the bean. */
     @AliasFor(annotation = Component.class)
     String value();
+
+    /**
+     * How many calls or jobs each replica works on concurrently; further ones wait. 0 leaves it to {@code swell.deployment-defaults},
+     * which has 5. The deployment's own {@code max-ongoing-requests} takes precedence.
+     */
+    int maxOngoingRequests() default 0;
 }

@@ -52,9 +52,11 @@ final class Applications {
         }
     }
 
-    static CompletableFuture<HttpResponse<String>> get(URI server, String path) {
+    static CompletableFuture<HttpResponse<String>> get(URI server, String path, String... headers) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(server.resolve(path)).timeout(PATIENCE);
         return HTTP.sendAsync(
-                HttpRequest.newBuilder(server.resolve(path)).timeout(PATIENCE).build(), BodyHandlers.ofString());
+                (headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
     }
 
     static HttpResponse<String> post(URI server, String path, String json) throws IOException, InterruptedException {

@@ -81,9 +81,12 @@ class PublicApiTest {
 
     private static boolean isListed(JavaClass type, String api) {
         String outermost = type.getName().replaceAll(".*\\.|\\$.*", "");
+        String nested = type.getName().replaceAll(".*\\.", "").replace('$', '.');
         return ROW.matcher(api)
                 .results()
                 .filter(row -> row.group(1).equals(type.getPackageName()))
-                .anyMatch(row -> row.group(2).equals("all") || row.group(2).contains("`" + outermost + "`"));
+                .anyMatch(row -> row.group(2).equals("all")
+                        || row.group(2).contains("`" + outermost + "`")
+                        || row.group(2).contains("`" + nested + "`"));
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -115,7 +116,8 @@ class TwoNodesIT {
         return ForkedJvm.of(
                         Shop.class,
                         "--spring.main.web-application-type=none",
-                        "--spring.autoconfigure.exclude=",
+                        "--spring.autoconfigure.exclude=" + HibernateJpaAutoConfiguration.class.getName(),
+                        "--spring.data.jpa.repositories.enabled=false",
                         "--spring.datasource.url=" + postgres.url(),
                         "--akka.remote.artery.canonical.port=" + port,
                         "--akka.cluster.seed-nodes=akka://shop@127.0.0.1:" + seed,

@@ -8,6 +8,7 @@ import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.spring.beans.StartRefused;
 import io.swell.spring.settings.NodeSettings;
 import java.util.List;
 import java.util.Optional;

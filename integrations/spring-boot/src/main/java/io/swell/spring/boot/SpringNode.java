@@ -5,12 +5,22 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.spring.NodeCustomizer;
+import io.swell.spring.beans.DeploymentBean;
+import io.swell.spring.beans.DeploymentBeans;
+import io.swell.spring.beans.InstanceEvents;
+import io.swell.spring.beans.ReplicaInstances;
+import io.swell.spring.beans.StartRefused;
+import io.swell.spring.calls.ApplicationInterceptors;
+import io.swell.spring.checks.BrokenBeans;
+import io.swell.spring.checks.StartChecks;
 import io.swell.spring.settings.NodeSettings;
-import java.util.Collection;
+import io.swell.spring.settings.SpringSettings;
+import io.swell.spring.values.SpringValues;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -25,41 +35,73 @@ final class SpringNode implements SmartLifecycle, DisposableBean {
      */
     private static final int PHASE = DEFAULT_PHASE - 4_096;
 
-    private final ConfigurableListableBeanFactory beans;
+    private final DefaultListableBeanFactory beans;
+    private final BrokenBeans broken = new BrokenBeans(System::nanoTime);
     private final ReplicaInstances instances;
+    private final ApplicationInterceptors interceptors;
+    private final StartChecks checks;
 
     /** Gets the application's registries at the start. Asking for them earlier is a cycle if a meter's bean has a client. */
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
 
     private final Swell swell;
+    private final DeploymentStates states;
     private volatile boolean isRunning;
     private volatile boolean hasEnded;
 
     /** @param system the application's own; empty if Swell makes one */
     SpringNode(
-            ConfigurableListableBeanFactory beans,
+            DefaultListableBeanFactory beans,
             NodeSettings settings,
-            Collection<DeploymentBean> deployments,
+            DeploymentBeans deployments,
+            InstanceEvents events,
             Optional<ActorSystem<?>> system) {
         this.beans = beans;
-        this.instances = new ReplicaInstances(beans);
+        this.instances = new ReplicaInstances(beans, deployments.all(), events, broken);
         try {
-            NodeBuilder node =
-                    system.map(own -> ProgramSystem.node(own, settings)).orElseGet(() -> Swell.node(settings.given()));
-            deployments.forEach(deployment -> deployment.addTo(node, instances));
+            SpringSettings own = SpringSettings.of(settings.get());
+            this.interceptors = new ApplicationInterceptors(beans, own, deployments.all(), instances::isWaiting);
+            this.checks = new StartChecks(
+                    beans,
+                    settings,
+                    own,
+                    deployments.all().stream()
+                            .filter(bean -> !instances.isMocked(bean))
+                            .toList());
+            checks.beforeNode(deployments.calledServices());
+            NodeBuilder node = system.map(given -> ProgramSystem.node(given, settings))
+                    .orElseGet(() -> Swell.node(settings.given()));
+            deployments.all().forEach(deployment -> deployment.addTo(node, instances));
+            deployments.calledServices().forEach(node::checkService);
+            SpringValues.addTo(node, beans, own, deployments);
+            node.interceptCalls(interceptors).interceptRequests(interceptors).readiness(this::whyNotReady);
             if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, MeterRegistry.class, true, false).length
                     > 0) {
                 node.metrics(meters);
             }
+            beans.getBeanProvider(NodeCustomizer.class)
+                    .orderedStream()
+                    .forEach(customizer -> customizer.customize(node));
             this.swell = node.start();
         } catch (RuntimeException e) {
             instances.contextStarted(false);
             throw new StartRefused(String.valueOf(e.getMessage()), e);
         }
+        this.states = new DeploymentStates(
+                swell,
+                deployments.all().stream().map(DeploymentBean::deployment).toList());
     }
 
     Swell swell() {
         return swell;
+    }
+
+    DeploymentStates states() {
+        return states;
+    }
+
+    private Optional<String> whyNotReady() {
+        return isRunning ? broken.whyNotReady(states::isRunning) : Optional.of("the application is starting");
     }
 
     @Override
@@ -70,8 +112,10 @@ final class SpringNode implements SmartLifecycle, DisposableBean {
         }
         beans.getBeanProvider(MeterRegistry.class).forEach(meters::add);
         beans.getBeanProvider(NodeAvailability.class).ifAvailable(availability -> availability.follow(swell));
-        instances.contextStarted(true);
+        interceptors.findAll();
+        checks.afterSingletons(swell, broken);
         isRunning = true;
+        instances.contextStarted(true);
     }
 
     /** Blocks, so that {@code spring.lifecycle.timeout-per-shutdown-phase} does not cut the replicas' time short. */

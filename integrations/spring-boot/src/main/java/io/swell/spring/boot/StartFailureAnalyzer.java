@@ -1,6 +1,7 @@
 package io.swell.spring.boot;
 
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.spring.beans.StartRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;

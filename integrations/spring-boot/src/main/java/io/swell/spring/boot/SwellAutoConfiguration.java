@@ -2,25 +2,30 @@ package io.swell.spring.boot;
 
 import akka.actor.ClassicActorSystemProvider;
 import io.swell.Swell;
-import io.swell.replica.ReplicaContext;
+import io.swell.spring.beans.DeploymentBean;
+import io.swell.spring.beans.DeploymentBeans;
+import io.swell.spring.beans.InstanceEvents;
+import io.swell.spring.checks.ClassInjections;
 import io.swell.spring.settings.NodeSettings;
 import java.util.Optional;
-import org.springframework.beans.factory.InjectionPoint;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The beans of the starter. {@link DeploymentBeans} adds a client for each service, and {@link ActuatorHealth} an indicator. */
+/** The beans of the starter. {@link DeploymentBeans} adds a client for each service, and {@link ActuatorHealth} the indicators. */
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
-@Import(ActuatorHealth.class)
+@Import(InjectionConfiguration.class)
 public class SwellAutoConfiguration {
 
     @Bean
@@ -28,52 +33,58 @@ public class SwellAutoConfiguration {
         return new DeploymentBeans();
     }
 
-    @Bean
-    NodeSettings swellConfig(
-            ConfigurableEnvironment environment, DeploymentBeans deployments, ObjectProvider<Launch> launch) {
-        return Swell.isPoolProcess()
-                ? NodeSettings.ofPoolProcess()
-                : NodeSettings.read(
-                        environment,
-                        deployments.names(),
-                        Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
-    }
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(name = DeploymentBeans.ENABLED, matchIfMissing = true)
+    static class WithNode {
 
-    @Bean
-    SpringNode swellNode(
-            ConfigurableListableBeanFactory beans,
-            NodeSettings settings,
-            DeploymentBeans deployments,
-            ObjectProvider<ClassicActorSystemProvider> systems) {
-        return new SpringNode(beans, settings, deployments.all(), ProgramSystem.among(systems));
-    }
+        @Bean
+        static ActuatorHealth swellActuatorHealth() {
+            return new ActuatorHealth();
+        }
 
-    @Bean(destroyMethod = "") // the node closes it, earlier
-    Swell swell(SpringNode node) {
-        return node.swell();
-    }
+        @Bean
+        static ClassInjections swellClassInjections() {
+            return new ClassInjections();
+        }
 
-    @Bean
-    @Scope(BeanDefinition.SCOPE_PROTOTYPE)
-    ReplicaContext swellReplicaContext() {
-        return ReplicaInstances.currentReplica();
-    }
+        @Bean
+        NodeSettings swellConfig(
+                ConfigurableEnvironment environment, DeploymentBeans deployments, ObjectProvider<Launch> launch) {
+            return Swell.isPoolProcess()
+                    ? NodeSettings.ofPoolProcess()
+                    : NodeSettings.read(
+                            environment,
+                            deployments.all().stream()
+                                    .collect(Collectors.toMap(DeploymentBean::deployment, bean -> bean.annotation()
+                                            .maxOngoingRequests())),
+                            Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
+        }
 
-    @Bean
-    InjectedClients swellInjectedClients(Swell swell, ConfigurableEnvironment environment) {
-        return new InjectedClients(swell, environment);
-    }
+        @Bean
+        InstanceEvents swellInstanceEvents(ConfigurableApplicationContext context) {
+            return new InstanceEvents(context);
+        }
 
-    /** What {@link io.swell.spring.SwellClient} refers to. */
-    @Bean
-    @Scope(BeanDefinition.SCOPE_PROTOTYPE)
-    InjectedClients.Injected swellInjectedClient(InjectionPoint point, InjectedClients clients) {
-        return clients.at(point);
-    }
+        @Bean
+        SpringNode swellNode(
+                ConfigurableListableBeanFactory beans,
+                NodeSettings settings,
+                DeploymentBeans deployments,
+                InstanceEvents events,
+                ObjectProvider<ClassicActorSystemProvider> systems) {
+            return new SpringNode(
+                    (DefaultListableBeanFactory) beans, settings, deployments, events, ProgramSystem.among(systems));
+        }
 
-    @Bean
-    @ConditionalOnMissingBean(ApplicationAvailability.class)
-    NodeAvailability applicationAvailability() {
-        return new NodeAvailability();
+        @Bean(destroyMethod = "") // the node closes it, earlier
+        Swell swell(SpringNode node) {
+            return node.swell();
+        }
+
+        @Bean
+        @ConditionalOnMissingBean(ApplicationAvailability.class)
+        NodeAvailability applicationAvailability() {
+            return new NodeAvailability();
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.swell.spring.boot;
 import io.swell.spring.settings.NodeSettings;
 import java.util.List;
 import java.util.Map;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -52,5 +54,10 @@ record TestNode() implements ContextCustomizer {
                 .addBefore(
                         StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME,
                         new MapPropertySource(NodeSettings.TEST_SOURCE, SETTINGS));
+        // A slice has no auto-configuration of Swell, but its beans may inject a @SwellClient that the test mocks.
+        if (context.getBeanFactory() instanceof BeanDefinitionRegistry registry) {
+            registry.registerBeanDefinition(
+                    InjectionConfiguration.class.getName(), new RootBeanDefinition(InjectionConfiguration.class));
+        }
     }
 }

@@ -13,11 +13,10 @@ import io.swell.spring.SwellConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
@@ -27,8 +26,9 @@ import org.springframework.core.env.PropertySource;
  *
  * @param given all that is no default of a node: Spring's properties over {@code application.conf} over what the starter sets
  * @param properties Spring's properties alone
+ * @param outsideTest in a test, what would be given without the starter's settings for tests; otherwise empty
  */
-public record NodeSettings(Config given, Config properties) implements SwellConfig {
+public record NodeSettings(Config given, Config properties, Optional<Config> outsideTest) implements SwellConfig {
 
     /** Off, since Spring's own hook ends the node at the right time. */
     public static final String SHUTDOWN_HOOKS = "akka.jvm-shutdown-hooks";
@@ -40,34 +40,39 @@ public record NodeSettings(Config given, Config properties) implements SwellConf
 
     /** The process has got the complete configuration of its parent, with ports and files of its own. */
     public static NodeSettings ofPoolProcess() {
-        return new NodeSettings(ConfigFactory.defaultApplication(), ConfigFactory.empty());
+        return new NodeSettings(ConfigFactory.defaultApplication(), ConfigFactory.empty(), Optional.empty());
     }
 
     /**
      * Reads the properties that begin with {@code swell} or {@code akka}.
      *
-     * @param beans the deployments that have a bean
+     * @param beans the deployments that have a bean, each with the {@code max-ongoing-requests} of its annotation, or 0
      * @param launch settings that follow from how the application was started
      */
-    public static NodeSettings read(ConfigurableEnvironment environment, Set<String> beans, Optional<Config> launch) {
+    public static NodeSettings read(
+            ConfigurableEnvironment environment, Map<String, Integer> beans, Optional<Config> launch) {
         Config files = ConfigFactory.defaultApplication()
                 .withFallback(launch.orElse(ConfigFactory.empty()))
                 .withFallback(ConfigFactory.parseMap(Map.of(SHUTDOWN_HOOKS, false), "the starter"));
-        Config declared = ConfigValueFactory.fromMap(
-                        beans.stream().collect(Collectors.toMap(name -> name, name -> Map.of())), "@SwellDeployment")
-                .atPath(DEPLOYMENTS);
-        Config properties = properties(environment, NodeMain.withDefaults(files.withFallback(declared)));
-        Config given = properties.withFallback(files);
-        return new NodeSettings(
-                hasOnlyKnownDeployments(NodeMain.withDefaults(given), beans) ? given.withFallback(declared) : given,
-                properties);
-    }
-
-    private static Config properties(ConfigurableEnvironment environment, Config defaults) {
-        PropertyTree tree =
-                new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
+        Config defaults = NodeMain.withDefaults(files.withFallback(entriesOf(beans)));
         List<PropertySource<?>> sources = flatten(environment.getPropertySources());
         Collections.reverse(sources);
+        Config properties = properties(sources, environment, defaults);
+        Config given = properties.withFallback(files);
+        boolean isTest = sources.removeIf(source -> source.getName().equals(TEST_SOURCE));
+        return new NodeSettings(
+                given.withFallback(entriesOf(toDeclare(beans, NodeMain.withDefaults(given)))),
+                properties,
+                isTest
+                        ? Optional.of(properties(sources, environment, defaults).withFallback(files))
+                        : Optional.empty());
+    }
+
+    /** @param sources that with the lowest precedence first */
+    private static Config properties(
+            List<PropertySource<?>> sources, ConfigurableEnvironment environment, Config defaults) {
+        PropertyTree tree =
+                new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
         for (PropertySource<?> source : sources) {
             Property.allOf(source).forEach(property -> tree.add(source.getName(), property));
         }
@@ -88,20 +93,40 @@ public record NodeSettings(Config given, Config properties) implements SwellConf
         return flat;
     }
 
+    private static Config entriesOf(Map<String, Integer> beans) {
+        Map<String, Object> entries = new HashMap<>();
+        beans.forEach((name, most) -> entries.put(name, most == 0 ? Map.of() : Map.of("max-ongoing-requests", most)));
+        return ConfigValueFactory.fromMap(entries, "@SwellDeployment").atPath(DEPLOYMENTS);
+    }
+
     /**
      * A deployment without a bean or a handler class may be a bean's name, misspelled. Then no bean is declared by its annotation
      * alone, and the node names the nearest one.
      */
-    private static boolean hasOnlyKnownDeployments(Config config, Set<String> beans) {
-        return config.getValue(DEPLOYMENTS) instanceof ConfigObject deployments
-                && deployments.entrySet().stream()
-                        .allMatch(each -> beans.contains(each.getKey())
-                                || (each.getValue() instanceof ConfigObject keys && keys.containsKey("handler")));
+    private static Map<String, Integer> toDeclare(Map<String, Integer> beans, Config config) {
+        if (!(config.getValue(DEPLOYMENTS) instanceof ConfigObject listed)) {
+            return Map.of();
+        }
+        Map<String, Integer> declared = new HashMap<>(beans);
+        if (!listed.entrySet().stream()
+                .allMatch(each -> beans.containsKey(each.getKey())
+                        || (each.getValue() instanceof ConfigObject keys && keys.containsKey("handler")))) {
+            declared.keySet().retainAll(listed.keySet());
+        }
+        return declared;
     }
 
     @Override
     public Config get() {
         return NodeMain.withDefaults(given);
+    }
+
+    /** The {@code handler-config} of a deployment, over that of {@code deployment-defaults}. */
+    public Config handlerConfig(String deployment) {
+        Config config = get();
+        Config defaults = config.getConfig("swell.deployment-defaults.handler-config");
+        String own = DEPLOYMENTS + "." + ConfigUtil.joinPath(deployment, "handler-config");
+        return config.hasPath(own) ? config.getConfig(own).withFallback(defaults) : defaults;
     }
 
     /** Swell's properties that an actor system with this configuration would ignore. */

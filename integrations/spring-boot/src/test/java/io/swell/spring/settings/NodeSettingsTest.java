@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +55,7 @@ class NodeSettingsTest {
     }
 
     private NodeSettings settings() {
-        return NodeSettings.read(environment, Set.of("word-count"), Optional.empty());
+        return NodeSettings.read(environment, Map.of("word-count", 0), Optional.empty());
     }
 
     private Config valid() {
@@ -228,5 +227,15 @@ class NodeSettingsTest {
         yaml("swell.deployments.word-cuont.replicas: 3");
 
         assertThat(valid().getObject("swell.deployments")).containsOnlyKeys("word-cuont");
+    }
+
+    @Test
+    void theLimitOfTheAnnotationHoldsBesideADeploymentWithoutCode() throws IOException {
+        yaml("swell.deployments: { word-count.replicas: 3, elsewhere.replicas: 1 }");
+
+        assertThat(NodeSettings.read(environment, Map.of("word-count", 50), Optional.empty())
+                        .get()
+                        .getInt("swell.deployments.word-count.max-ongoing-requests"))
+                .isEqualTo(50);
     }
 }

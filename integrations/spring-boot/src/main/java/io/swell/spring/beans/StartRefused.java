@@ -1,18 +1,18 @@
-package io.swell.spring.boot;
+package io.swell.spring.beans;
 
 import java.io.Serial;
 
 /** A mistake in the application's beans or settings. The message is enough to mend it. */
-final class StartRefused extends IllegalStateException {
+public final class StartRefused extends IllegalStateException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
-    StartRefused(String message) {
+    public StartRefused(String message) {
         super(message);
     }
 
-    StartRefused(String message, Throwable cause) {
+    public StartRefused(String message, Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,0 +1,8 @@
+package com.example.words;
+
+public interface Reports {
+
+    record Report(String author, int documents, int words) {}
+
+    Report ofCurrentUser();
+}

@@ -1,0 +1,118 @@
+package io.swell.spring.beans;
+
+import io.swell.NodeBuilder;
+import io.swell.replica.ReplicaContext;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.RequestHandlerFactory;
+import io.swell.service.ServiceDescription;
+import io.swell.service.ServiceFactory;
+import io.swell.spring.SwellDeployment;
+import io.swell.worker.QueueWorker;
+import java.lang.reflect.AnnotatedElement;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * A bean that is a deployment.
+ *
+ * @param name of the bean, which its client takes over
+ * @param type the bean's class, or the result type of its method
+ * @param source the class or the {@code @Bean} method, whichever has the bean's annotations
+ * @param service empty for a handler or a worker
+ */
+public record DeploymentBean(
+        SwellDeployment annotation, String name, Class<?> type, AnnotatedElement source, Optional<Class<?>> service) {
+
+    /** @throws IllegalArgumentException if the type can be no deployment */
+    static Optional<Class<?>> serviceOf(Class<?> type) {
+        if (RequestHandler.class.isAssignableFrom(type) || QueueWorker.class.isAssignableFrom(type)) {
+            return Optional.empty();
+        } else if (type.isInterface()) {
+            return Optional.of(type);
+        }
+        return Optional.of(ServiceDescription.interfaceOf(type).orElseThrow(() -> {
+            List<String> others = ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                    .map(Class::getName)
+                    .toList();
+            return new IllegalArgumentException(type.getName()
+                    + " must implement the interface of a service, RequestHandler or QueueWorker"
+                    + (others.isEmpty()
+                            ? ""
+                            : "; interfaces of Java and Spring and those without methods do not count: " + others));
+        }));
+    }
+
+    public String deployment() {
+        return annotation.value();
+    }
+
+    /** The name of the definition from which instances are created. Spring's own scanners skip names with this prefix. */
+    public String template() {
+        return ScopedProxyUtils.getTargetBeanName(name);
+    }
+
+    public boolean isWorker() {
+        return QueueWorker.class.isAssignableFrom(type);
+    }
+
+    public void addTo(NodeBuilder node, ReplicaInstances instances) {
+        if (service.isPresent()) {
+            addService(node, service.get(), instances);
+        } else if (isWorker()) {
+            addWorker(node, instances);
+        } else {
+            addHandler(node, instances);
+        }
+    }
+
+    private <S> void addService(NodeBuilder node, Class<S> called, ReplicaInstances instances) {
+        ServiceDescription<S> description;
+        try {
+            description = ServiceDescription.of(called);
+        } catch (IllegalArgumentException e) {
+            node.checkService(called); // the start reports it, together with the problems of all other services
+            return;
+        }
+        node.handler(deployment(), description.handlers(new ServiceFactory<S>() {
+            @Override
+            public S create(ReplicaContext replica) {
+                return called.cast(instances.create(DeploymentBean.this, replica));
+            }
+
+            @Override
+            public void close(S instance) {
+                instances.destroy(instance);
+            }
+        }));
+    }
+
+    private void addWorker(NodeBuilder node, ReplicaInstances instances) {
+        node.worker(deployment(), new QueueWorker.Factory() {
+            @Override
+            public QueueWorker<?> create(ReplicaContext replica) {
+                return (QueueWorker<?>) instances.create(DeploymentBean.this, replica);
+            }
+
+            @Override
+            public void close(QueueWorker<?> instance) {
+                instances.destroy(instance);
+            }
+        });
+    }
+
+    private void addHandler(NodeBuilder node, ReplicaInstances instances) {
+        node.handler(deployment(), new RequestHandlerFactory() {
+            @Override
+            public RequestHandler<?, ?> create(ReplicaContext replica) {
+                return (RequestHandler<?, ?>) instances.create(DeploymentBean.this, replica);
+            }
+
+            @Override
+            public void close(RequestHandler<?, ?> instance) {
+                instances.destroy(instance);
+            }
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** Internal. Puts clients in the place of deployment beans, and manages the instances of their replicas. */
+@NullMarked
+package io.swell.spring.beans;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package io.swell.spring.calls;
+
+import io.micrometer.observation.ObservationRegistry;
+import io.swell.handle.CallInterceptor;
+import io.swell.handle.OutgoingCall;
+import io.swell.replica.IncomingRequest;
+import io.swell.replica.RequestInterceptor;
+import io.swell.spring.beans.DeploymentBean;
+import io.swell.spring.settings.SpringSettings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Runs the starter's interceptors, and then the application's beans that are interceptors. They are looked up after the node has
+ * started, so that such a bean can inject a client. Thread-safe.
+ */
+public final class ApplicationInterceptors implements CallInterceptor, RequestInterceptor {
+
+    private record Chains(List<CallInterceptor> ofCalls, List<RequestInterceptor> ofRequests) {
+        <T extends CallInterceptor & RequestInterceptor> void add(T both) {
+            ofCalls.add(both);
+            ofRequests.add(both);
+        }
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationInterceptors.class);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final SpringSettings settings;
+    private final BooleanSupplier isStarting;
+
+    /** It creates the singletons, so it must not wait for a replica. Other callers, as at the HTTP port, may. */
+    private final long startingThread = Thread.currentThread().getId();
+
+    /** The application's deployments that were not called too early. */
+    private final Set<String> notWarned = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable Chains chains;
+
+    /**
+     * Create it on the thread that starts the context.
+     *
+     * @param isStarting whether the context is still creating its singletons
+     */
+    public ApplicationInterceptors(
+            ConfigurableListableBeanFactory beans,
+            SpringSettings settings,
+            Collection<DeploymentBean> deployments,
+            BooleanSupplier isStarting) {
+        this.beans = beans;
+        this.settings = settings;
+        this.isStarting = isStarting;
+        deployments.forEach(bean -> notWarned.add(bean.deployment()));
+    }
+
+    /** Call it when all singletons exist. */
+    public void findAll() {
+        chains = find();
+    }
+
+    /** A call while the context starts gets the beans that can exist by then. */
+    private Chains chains() {
+        Chains found = chains;
+        return found == null ? find() : found;
+    }
+
+    private Chains find() {
+        Chains found = new Chains(new ArrayList<>(), new ArrayList<>());
+        if (isPresent("org.springframework.transaction.support.TransactionSynchronizationManager")) {
+            found.ofCalls.add(new TransactionGuard(settings.callsInTransactions()));
+        }
+        // Before observations, so that their ids replace the caller's in the logging context.
+        if (settings.propagatesMdc()) {
+            found.add(new MdcPropagation());
+        }
+        if (settings.propagatesLocale()) {
+            found.add(new LocalePropagation());
+        }
+        if (isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
+            found.add(new UserPropagation(settings.propagatesUser(), beans));
+        }
+        if (isPresent("io.micrometer.observation.ObservationRegistry")) {
+            beans.getBeanProvider(ObservationRegistry.class).ifUnique(it -> found.add(new CallObservations(it)));
+        }
+        beans.getBeanProvider(CallInterceptor.class).orderedStream().forEach(found.ofCalls::add);
+        beans.getBeanProvider(RequestInterceptor.class).orderedStream().forEach(found.ofRequests::add);
+        return found;
+    }
+
+    private boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, ApplicationInterceptors.class.getClassLoader());
+    }
+
+    @Override
+    public void intercept(OutgoingCall call) {
+        if (isStarting.getAsBoolean()
+                && Thread.currentThread().getId() == startingThread
+                && notWarned.remove(call.deployment())) {
+            LOG.warn(
+                    "A deployment is called while the application starts. Replicas in this process start when all singletons"
+                            + " exist, so only another node can answer before; call it from an ApplicationRunner instead of a"
+                            + " constructor or @PostConstruct. deployment={} method={}",
+                    call.deployment(),
+                    call.method());
+        }
+        chains().ofCalls.forEach(interceptor -> interceptor.intercept(call));
+    }
+
+    @Override
+    public void intercept(IncomingRequest request) throws Exception {
+        for (RequestInterceptor interceptor : chains().ofRequests) {
+            interceptor.intercept(request);
+        }
+    }
+}

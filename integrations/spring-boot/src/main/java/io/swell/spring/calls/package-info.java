@@ -1,0 +1,5 @@
+/** Internal. Interceptors that carry the caller's context to a replica, and warn of what cannot be carried. */
+@NullMarked
+package io.swell.spring.calls;
+
+import org.jspecify.annotations.NullMarked;

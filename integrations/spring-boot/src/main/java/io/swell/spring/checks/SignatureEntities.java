@@ -1,0 +1,76 @@
+package io.swell.spring.checks;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the JPA entities in the arguments and results of a service, also within collections, pages and records. */
+final class SignatureEntities {
+
+    private final Set<Type> visited = new HashSet<>();
+    private final Set<Class<?>> classes = new HashSet<>();
+    private final Set<String> entities = new TreeSet<>();
+
+    private SignatureEntities() {}
+
+    /** One sentence for each method that has an entity. */
+    static List<String> of(Class<?> service) {
+        return Stream.of(service.getMethods())
+                .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                .sorted(Comparator.comparing(Method::getName))
+                .flatMap(method -> describe(service, method))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> describe(Class<?> service, Method method) {
+        SignatureEntities search = new SignatureEntities();
+        search.visit(ResolvableType.forMethodReturnType(method, service));
+        for (int i = 0; i < method.getParameterCount(); i++) {
+            search.visit(ResolvableType.forMethodParameter(method, i, service));
+        }
+        return search.entities.isEmpty()
+                ? Stream.empty()
+                : Stream.of(service.getSimpleName() + "." + method.getName() + " has the entity "
+                        + String.join(" and ", search.entities)
+                        + " in its signature. Another node gets a detached copy, so lazy relations fail, and changes"
+                        + " and generated ids are lost; use a record");
+    }
+
+    private void visit(ResolvableType type) {
+        Class<?> raw = type.toClass();
+        if (type.isArray()) {
+            visit(type.getComponentType());
+        } else if (isEntity(raw)) {
+            entities.add(raw.getSimpleName());
+        } else if (visited.add(type.getType())) {
+            Stream.of(type.getGenerics()).forEach(this::visit);
+            if (!raw.getName().startsWith("java.") && !raw.isPrimitive() && classes.add(raw)) {
+                ReflectionUtils.doWithFields(
+                        raw,
+                        field -> visit(ResolvableType.forField(field, type)),
+                        field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
+                if (raw.isSealed()) {
+                    Stream.of(raw.getPermittedSubclasses())
+                            .map(ResolvableType::forClass)
+                            .forEach(this::visit);
+                }
+            }
+        }
+    }
+
+    private static boolean isEntity(Class<?> type) {
+        MergedAnnotations annotations = MergedAnnotations.from(type);
+        return annotations.isPresent("jakarta.persistence.Entity")
+                || annotations.isPresent("jakarta.persistence.MappedSuperclass");
+    }
+}

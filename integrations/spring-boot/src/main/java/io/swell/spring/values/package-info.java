@@ -1,0 +1,5 @@
+/** Internal. Lets Spring's types and exceptions travel between nodes. */
+@NullMarked
+package io.swell.spring.values;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package com.acme.library;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.springframework.validation.BindException;
+
+/** Shows what a method sees of its caller and its application. */
+public interface Desk {
+
+    record Closing(String reason) {}
+
+    /** The trace id, tenant, language and user. */
+    String context();
+
+    CompletableFuture<String> contextLater();
+
+    Stream<String> contextAsStream();
+
+    String forClerks();
+
+    String forMembers();
+
+    String principalClass();
+
+    String webRequest();
+
+    boolean isLoaded();
+
+    int closings();
+
+    /** Returns when three calls are in it, and says how many were in it at most. */
+    int meet() throws Exception;
+
+    void fail(String how);
+
+    void checkForm() throws BindException;
+}

@@ -1,0 +1,11 @@
+spring:
+  autoconfigure.exclude: ""
+  jpa: { open-in-view: false, hibernate.ddl-auto: create }
+  mvc.problemdetails.enabled: true
+  web.locale: en
+server.error.include-message: always
+logging.level.io.swell.spring: info
+akka.cluster.failure-detector.acceptable-heartbeat-pause: 1h
+swell:
+  handle.request-timeout: 2m
+  spring.propagate.user: true
