@@ -63,7 +63,10 @@ final class HandleLog {
 
     static void stopped(HandleId handle, int unanswered) {
         if (unanswered > 0) {
-            LOG.warn("Handle stopped while it had requests. handle={} requests={}", handle, unanswered);
+            LOG.warn(
+                    "Handle stopped while it had requests. They fail; stop calling before the node leaves. handle={} requests={}",
+                    handle,
+                    unanswered);
         }
     }
 }

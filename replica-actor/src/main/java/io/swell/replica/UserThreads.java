@@ -49,7 +49,9 @@ final class UserThreads extends ExecutorServiceConfigurator {
                     .getMethod("newThreadPerTaskExecutor", ThreadFactory.class)
                     .invoke(null, threads);
         } catch (NoSuchMethodException | ClassNotFoundException | IllegalAccessException e) {
-            LOG.warn("virtual-threads needs Java 21 or later; uses ordinary threads. dispatcher={}", id);
+            LOG.warn(
+                    "virtual-threads needs Java 21 or later; uses ordinary threads. Upgrade Java, or turn the key off. dispatcher={}",
+                    id);
             return new ThreadsOnDemand(most, platform);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException("virtual threads cannot be used", e);

@@ -1,6 +1,7 @@
 package com.acme.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.TryAgain;
+import io.swell.service.HealthCheck;
 import io.swell.service.Key;
 import io.swell.testkit.SwellTestKit;
 import java.time.Duration;
@@ -127,6 +129,22 @@ class CallExamplesTest {
         }
     }
 
+    public static final class ScoringService implements SpamCheck, HealthCheck {
+        private final SpamModel model = new SpamModel();
+
+        @Override
+        public boolean isSpam(String text) {
+            return model.score(text) > 0.5;
+        }
+
+        @Override
+        public void check() {
+            if (model.score("you have won a prize") < 0.5) {
+                throw new IllegalStateException("the model gives wrong scores");
+            }
+        }
+    }
+
     /** Asks for a summary of a summary. */
     private record Digest(DeploymentHandle<String, String> first, DeploymentHandle<String, String> second)
             implements RequestHandler<String, String> {
@@ -142,7 +160,7 @@ class CallExamplesTest {
             swell.deployments {
               summarizer { handler = "%s", handler-config.length = 16 }
               spam { handler = "%s", handler-config.threshold = 0.9 }
-              translations {}, inventory {}, digest {}, ids {}, loading {}
+              translations {}, inventory {}, scoring {}, digest {}, ids {}, loading {}
             }
             """
                     .formatted(Summarizer.class.getName(), SpamFilter.class.getName()));
@@ -153,6 +171,7 @@ class CallExamplesTest {
         node.metrics(registry);
         node.service("translations", Translations.class, Translator::new)
                 .service("inventory", Inventory.class, replica -> new Warehouse())
+                .service("scoring", SpamCheck.class, replica -> new ScoringService())
                 .handler("ids", replica -> (RequestHandler<String, String>)
                         (text, request) -> CompletableFuture.completedFuture(request.requestId()))
                 .handler("loading", replica -> (RequestHandler<String, String>) (text, request) -> {
@@ -202,6 +221,13 @@ class CallExamplesTest {
         assertThat(catchThrowableOfType(CompletionException.class, call::join).getCause())
                 .isInstanceOfSatisfying(RequestFailure.class, failure -> assertThat(failure.isRetryable())
                         .isTrue());
+    }
+
+    @Test
+    void aServiceMayHaveAHealthCheck() {
+        assertThat(swell.client("scoring", SpamCheck.class).isSpam("a prize for you"))
+                .isTrue();
+        assertThatCode(new ScoringService()::check).doesNotThrowAnyException();
     }
 
     @Test

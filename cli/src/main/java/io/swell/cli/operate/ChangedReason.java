@@ -24,7 +24,21 @@ final class ChangedReason {
                 kept.add(GAP);
             }
         }
-        return headline(reason) + String.join("; ", kept);
+        return headline(reason) + balanced(String.join("; ", kept));
+    }
+
+    /** Whether the previous reason has all clauses of this reason, so that only the headline could be new. */
+    static boolean repeats(String previous, String reason) {
+        return clauses(previous).containsAll(clauses(reason));
+    }
+
+    /** A policy's clauses stand in one pair of parentheses, of which either may have been left out. */
+    private static String balanced(String text) {
+        int open = text.replace(")", "").length() - text.replace("(", "").length();
+        if (open > 0) {
+            return text + ")";
+        }
+        return open < 0 && text.endsWith(")") ? text.substring(0, text.length() - 1) : text;
     }
 
     /** With its colon, as in {@code "scaled 1 → 3: "}; empty if there is none. */

@@ -67,7 +67,9 @@ final class StatusText {
         List<String> lines = new ArrayList<>();
         String previous = "";
         for (DeploymentView.Decision each : deployment.decisions()) {
-            lines.add(time(each.at(), zone) + "  " + ChangedReason.of(previous, each.sentence()));
+            if (each.before() != each.after() || !ChangedReason.repeats(previous, each.sentence())) {
+                lines.add(time(each.at(), zone) + "  " + ChangedReason.of(previous, each.sentence()));
+            }
             previous = each.sentence();
         }
         lines.add("now                  " + deployment.reason());

@@ -69,7 +69,6 @@ class ManualExamplesTest {
         List<Block> quotations = blocks().stream()
                 .filter(block -> QUOTED.contains(block.language()))
                 .filter(block -> !RUN_FROM_THE_PAGE.contains(block.page().toString()))
-                .filter(block -> !WITHOUT_A_SOURCE.contains(block.text().hashCode()))
                 .toList();
         for (Block block : quotations) {
             for (String part : block.text().split("\n\\s*\n|(?://|#) …|…", -1)) {
@@ -101,7 +100,6 @@ class ManualExamplesTest {
     void swellCheckAcceptsEveryConfiguration(@TempDir Path folder) throws IOException {
         List<Block> configurations = blocks().stream()
                 .filter(block -> block.language().equals("hocon"))
-                .filter(block -> !WITHOUT_A_SOURCE.contains(block.text().hashCode()))
                 .toList();
         List<String> refused = new ArrayList<>();
         for (Block block : configurations) {
@@ -244,33 +242,4 @@ class ManualExamplesTest {
     private static Stream<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(match -> match.group(1));
     }
-
-    /** Hash codes of older examples that are still to be rewritten. */
-    private static final Set<Integer> WITHOUT_A_SOURCE = Set.of(
-            -2017728952,
-            -1885448232,
-            -1458233203,
-            -1199848178,
-            -897961877,
-            -861961307,
-            -771098782,
-            -468936660,
-            -463217776,
-            -408553234,
-            -268937474,
-            -4408017,
-            34515262,
-            171099764,
-            195860042,
-            495972443,
-            692207345,
-            831340548,
-            1104752274,
-            1161468381,
-            1242540128,
-            1431365286,
-            1903898642,
-            1921311602,
-            1972969644,
-            2022408596);
 }

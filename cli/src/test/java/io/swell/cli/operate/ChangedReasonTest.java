@@ -18,6 +18,24 @@ class ChangedReasonTest {
     }
 
     @Test
+    void keepsParenthesesInPairs() {
+        String previous = "holds 2: wants 2 (sized for 8; 0.0 % were late)";
+
+        assertThat(ChangedReason.of(previous, "scaled 2 → 3: wants 3 (sized for 12; 0.0 % were late)"))
+                .isEqualTo("scaled 2 → 3: wants 3 (sized for 12; …)");
+        assertThat(ChangedReason.of(previous, "holds 2: wants 2 (sized for 8; 0.4 % were late)"))
+                .isEqualTo("holds 2: …; 0.4 % were late");
+    }
+
+    @Test
+    void aReasonRepeatsIfOnlyItsHeadlineIsNew() {
+        assertThat(ChangedReason.repeats(FIRST, FIRST.replace("scaled 1 → 4", "holds 4")))
+                .isTrue();
+        assertThat(ChangedReason.repeats(FIRST, FIRST.replace("2 s", "3 s"))).isFalse();
+        assertThat(ChangedReason.repeats("", FIRST)).isFalse();
+    }
+
+    @Test
     void keepsAReasonThatIsAllNew() {
         assertThat(ChangedReason.of("", FIRST)).isEqualTo(FIRST);
         assertThat(ChangedReason.of(FIRST, "holds 4: paused manually")).isEqualTo("holds 4: paused manually");

@@ -84,7 +84,7 @@ public final class Deployer {
         if (!notRestored.isEmpty()) {
             log.warn(
                     "Policies start without their saved state: it is damaged, or belongs to another configuration."
-                            + " deployments={} first={}",
+                            + " No action is needed; they learn again. deployments={} first={}",
                     notRestored.size(),
                     notRestored.stream().limit(10).toList());
         }

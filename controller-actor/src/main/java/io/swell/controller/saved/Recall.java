@@ -115,13 +115,13 @@ public final class Recall {
         if (awaited.isEmpty()) {
             if (notConfirmed > 0) {
                 log.warn(
-                        "Could not read {} from a majority of the controller nodes; using the copy of this node. maps={}",
+                        "Could not read {} from a majority of the controller nodes; using the copy of this node. Check that the other controller nodes are running. maps={}",
                         kind.inWords(),
                         notConfirmed);
             }
             if (!unreadable.isEmpty()) {
                 log.warn(
-                        "Ignored saved {} that this version of Swell cannot read. entries={} first={}",
+                        "Ignored saved {} that this version of Swell cannot read. Upgrade this node to use them. entries={} first={}",
                         kind.inWords(),
                         unreadable.size(),
                         unreadable.stream().limit(10).toList());

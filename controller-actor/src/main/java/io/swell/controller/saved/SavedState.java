@@ -166,7 +166,7 @@ public final class SavedState implements Closeable {
         }
         if (!unknownLines.isEmpty()) {
             LOG.warn(
-                    "Ignored saved entries that this version of Swell cannot read; the file keeps them. file={} entries={} first={}",
+                    "Ignored saved entries that this version of Swell cannot read; the file keeps them. Upgrade this node to use them. file={} entries={} first={}",
                     file,
                     unknownLines.size(),
                     ShortText.of(unknownLines.iterator().next(), LONGEST_LINE_LOGGED));

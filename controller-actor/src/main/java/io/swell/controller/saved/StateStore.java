@@ -85,7 +85,7 @@ final class StateStore extends AbstractActorWithTimers {
         }
         if (!unusable.isEmpty()) {
             LOG.warn(
-                    "Ignored saved entries that this version of Swell cannot use; the file keeps them. file={} entries={} first={}",
+                    "Ignored saved entries that this version of Swell cannot use; the file keeps them. Upgrade this node to use them. file={} entries={} first={}",
                     saved.file(),
                     unusable.size(),
                     ShortText.of(unusable.get(0).toString(), LONGEST_ENTRY_LOGGED));

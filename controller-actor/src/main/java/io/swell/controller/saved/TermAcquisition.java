@@ -171,7 +171,10 @@ public final class TermAcquisition {
 
     private Behavior<ControllerCommand> tryAgain(String why) {
         if (!readTimeout.equals(FIRST_READ_TIMEOUT)) {
-            context.getLog().warn("Cannot take over as controller yet; trying again. why={}", why);
+            context.getLog()
+                    .warn(
+                            "Cannot take over as controller yet; trying again. If this lasts, check that most controller nodes are running. why={}",
+                            why);
         }
         if (readTimeout.compareTo(LONGEST_READ_TIMEOUT) < 0) {
             readTimeout = readTimeout.multipliedBy(2);

@@ -147,7 +147,9 @@ public final class ManagementEndpoint {
                 || settings.tokenFile().isPresent()) {
             LOG.info("management listens url={}", url);
         } else {
-            LOG.warn("management is open to other machines without a token (swell.management.token-file) url={}", url);
+            LOG.warn(
+                    "management is open to other machines without a token (swell.management.token-file); set that key unless a proxy protects the port url={}",
+                    url);
         }
     }
 

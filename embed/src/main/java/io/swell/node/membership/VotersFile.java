@@ -55,7 +55,9 @@ final class VotersFile {
                     && lines.get(last).equals(END)) {
                 return parse(lines.subList(1, last));
             }
-            LOG.warn("Ignored an incomplete file: the members of this node's last cluster. file={}", file);
+            LOG.warn(
+                    "Ignored an incomplete file: the members of this node's last cluster. No action is needed; the node writes it again once it has joined. file={}",
+                    file);
         } catch (NoSuchFileException e) {
             LOG.debug("No members of a last cluster are known. file={}", file);
         } catch (IOException e) {

@@ -110,7 +110,9 @@ final class Server implements HttpEndpoint {
         if (ManagementSettings.isLoopback(settings.host())) {
             LOG.info("http listens url={}", url);
         } else if (settings.tokenFile().isEmpty()) {
-            LOG.warn("http is open to other machines without a token (swell.http.token-file) url={}", url);
+            LOG.warn(
+                    "http is open to other machines without a token (swell.http.token-file); set that key unless a proxy protects the port url={}",
+                    url);
         } else if (settings.tls().isEmpty()) {
             LOG.info(
                     "http listens; tokens travel unencrypted unless a proxy or swell.http.tls protects them url={}",

@@ -83,7 +83,11 @@ final class DeadLetters implements FetchedRecords.DeadLetterSink {
                 .add("swell-origin", origin.getBytes(UTF_8))
                 .add("swell-error", ShortText.of(cause, LONGEST_CAUSE).getBytes(UTF_8));
         producer().send(dead).get();
-        LOG.warn("A record is given up. record={} deadLetterTopic={} cause={}", origin, topic, cause);
+        LOG.warn(
+                "A record is given up. Remove the cause, then run it again from the dead letter topic. record={} deadLetterTopic={} cause={}",
+                origin,
+                topic,
+                cause);
     }
 
     /** Null if retention or compaction has removed it. */

@@ -65,7 +65,9 @@ public final class LagAssignor implements ConsumerPartitionAssignor, Configurabl
         try {
             return new GroupLag(settings, admin).byPartition();
         } catch (ExecutionException | KafkaException e) {
-            LOG.warn("Cannot read the lag; partitions are assigned without it. cause={}", Failures.rootCause(e));
+            LOG.warn(
+                    "Cannot read the lag; partitions are assigned without it. Check the consumer's access to the broker. cause={}",
+                    Failures.rootCause(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

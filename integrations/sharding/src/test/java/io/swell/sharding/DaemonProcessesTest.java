@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.Swell;
 import io.swell.testkit.SwellTestKit;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,7 +46,8 @@ class DaemonProcessesTest {
                             "carts",
                             2,
                             process -> listedIn(running, process.processNumber() + "/" + process.totalProcesses()));
-            kit.swell().scale("carts", DaemonProcesses.bySlices(kit.system(), carts), lag::get);
+            Swell swell = kit.swell();
+            swell.scale("carts", DaemonProcesses.bySlices(swell.system(), carts), lag::get);
             eventually().untilAsserted(() -> assertThat(running).containsOnly("0/2", "1/2"));
 
             lag.set(300);

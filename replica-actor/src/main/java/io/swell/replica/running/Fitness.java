@@ -106,10 +106,10 @@ final class Fitness {
 
     private String why() {
         if (checksFailed >= MOST_CHECKS_FAILED) {
-            return "its check failed " + checksFailed + " times in a row, at last: " + check;
+            return "its check failed " + checksFailed + " times in a row, most recently with " + check;
         }
         if (errors >= MOST_ERRORS) {
-            return "its last " + errors + " requests ended in errors, at last: " + error;
+            return "its last " + errors + " requests ended in errors, most recently in " + error;
         }
         return hang;
     }

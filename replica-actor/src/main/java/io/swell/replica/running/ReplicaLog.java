@@ -161,7 +161,7 @@ public final class ReplicaLog {
     public void lost(Object replica) {
         LOGGER.error(
                 "Replica does not end because its code blocks and ignores interrupts; its thread and memory are lost until"
-                        + " the process ends. host={} replica={}",
+                        + " the process exits. Make the code interruptible, and restart the node. host={} replica={}",
                 source,
                 replica);
     }

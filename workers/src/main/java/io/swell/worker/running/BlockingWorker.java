@@ -164,7 +164,10 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
             leases.add(next);
             return next;
         } catch (Throwable e) {
-            LOG.warn("Cannot take the next job. replica={} cause={}", done.context.replica(), Failures.rootCause(e));
+            LOG.warn(
+                    "Cannot take the next job. Check the connection to the queue's server. replica={} cause={}",
+                    done.context.replica(),
+                    Failures.rootCause(e));
             return null;
         }
     }
@@ -202,7 +205,7 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
             } catch (Throwable e) {
                 if (attempt == MOST_FAILURE_NOTES || !threads.pause(RETRY)) {
                     LOG.warn(
-                            "Cannot note that a job failed. replica={} cause={}",
+                            "Cannot note that a job failed. Check the connection to the queue's server. replica={} cause={}",
                             job.context.replica(),
                             Failures.rootCause(e));
                     return;
@@ -232,7 +235,7 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
             } catch (Throwable e) {
                 if (job.acknowledgements.failed(e, System.nanoTime())) {
                     LOG.warn(
-                            "Cannot acknowledge a job; trying again. replica={} cause={}",
+                            "Cannot acknowledge a job; trying again. Check the connection to the queue's server. replica={} cause={}",
                             job.context.replica(),
                             Failures.rootCause(e));
                 }

@@ -199,7 +199,9 @@ public final class Jobs<J> implements Work, QueueListener<J> {
             polls.ended();
         } else if (polls.failed(failure, System.nanoTime())) {
             LOG.warn(
-                    "Cannot take jobs; trying again. replica={} cause={}", site.replica(), Failures.rootCause(failure));
+                    "Cannot take jobs; trying again. Check the connection to the queue's server. replica={} cause={}",
+                    site.replica(),
+                    Failures.rootCause(failure));
         }
         taken.addAll(jobs);
         if (!jobs.isEmpty()) {
@@ -230,7 +232,7 @@ public final class Jobs<J> implements Work, QueueListener<J> {
         List<J> unfinished = slots.releaseAll();
         if (!unfinished.isEmpty()) {
             LOG.warn(
-                    "Unfinished jobs go back to their queue; when a node ends, they have graceful-shutdown-timeout. replica={} jobs={} timeout={}",
+                    "Unfinished jobs go back to their queue; when a node ends, they have graceful-shutdown-timeout. Raise that key to let them finish. replica={} jobs={} timeout={}",
                     site.replica(),
                     unfinished.size(),
                     DurationText.of(site.gauge().gracefulShutdownTimeout()));
