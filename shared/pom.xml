@@ -72,6 +72,13 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- Arguments in JSON are validated if the application has it, with a provider. -->
+      <groupId>jakarta.validation</groupId>
+      <artifactId>jakarta.validation-api</artifactId>
+      <version>3.0.2</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>swell-http</artifactId>
   <name>Swell for HTTP</name>
-  <description>Serves deployments over HTTP, with JSON. On the class path, swell.http.enabled = true starts it.</description>
+  <description>Serves deployments over HTTP, with JSON and files. On the class path, swell.http.enabled = true starts it.</description>
   <properties>
     <module.name>io.swell.http</module.name>
   </properties>
@@ -31,6 +31,40 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>${json-schema-validator.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- These two compile src/test/samples. -->
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-compiler-embeddable</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.projectlombok</groupId>
+      <artifactId>lombok</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- This and the next three: what applications bring along for their JSON. -->
+      <groupId>com.fasterxml.jackson.module</groupId>
+      <artifactId>jackson-module-kotlin</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-guava</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+      <version>${protobuf.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.validator</groupId>
+      <artifactId>hibernate-validator</artifactId>
+      <version>8.0.3.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>

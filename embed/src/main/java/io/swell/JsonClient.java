@@ -1,22 +1,18 @@
 package io.swell;
 
-import akka.actor.typed.ActorSystem;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
-import io.swell.service.ServiceDescription;
-import io.swell.service.client.JsonRoutes;
-import io.swell.service.client.JsonStream;
-import io.swell.shared.json.PayloadJson;
+import io.swell.service.outside.JsonStream;
+import io.swell.service.outside.OutsideCalls;
+import io.swell.service.outside.OutsideReply;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.JsonDescription;
-import io.swell.shared.protocol.service.JsonMethodCall;
-import io.swell.shared.protocol.service.StreamCall;
+import io.swell.shared.protocol.service.SplitJson;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
-import java.util.function.Supplier;
 
 /**
  * Calls a service or a handler with JSON. The replica converts it by the declared types, so this process needs none of their
@@ -45,7 +41,7 @@ public final class JsonClient implements AutoCloseable {
          * ThrewInStream} or {@link io.swell.handle.RequestFailure}.
          */
         public Flow.Publisher<String> elements() {
-            return stream;
+            return stream.read(SplitJson::json, ThrewInStream::new);
         }
 
         /** Cancels the stream, unless it has a subscriber. */
@@ -63,7 +59,7 @@ public final class JsonClient implements AutoCloseable {
 
         private ThrewInStream(JsonCall.Reply reply) {
             super(reply.thrown() + ": " + reply.refusal(), null, false, false);
-            this.threw = threwIn(reply);
+            this.threw = threwOf(OutsideReply.ExpectedException.in(reply));
         }
 
         public Threw threw() {
@@ -92,20 +88,10 @@ public final class JsonClient implements AutoCloseable {
     /** The deployment has no such method, or needs the name of one; user code has not run. */
     public record UnknownMethod(String why) implements Reply {}
 
-    private final DeploymentHandle<Object, Object> handle;
-    private final ActorSystem<?> system;
-    private final JsonRoutes routes;
-    private final Supplier<Optional<JsonDescription>> ownSchemas;
+    private final OutsideCalls calls;
 
-    JsonClient(
-            DeploymentHandle<Object, Object> handle,
-            ActorSystem<?> system,
-            Supplier<Optional<ServiceDescription<?>>> description,
-            Supplier<Optional<JsonDescription>> ownSchemas) {
-        this.ownSchemas = ownSchemas;
-        this.handle = handle;
-        this.system = system;
-        this.routes = new JsonRoutes(description, PayloadJson.get(system));
+    JsonClient(OutsideCalls calls) {
+        this.calls = calls;
     }
 
     /**
@@ -116,48 +102,34 @@ public final class JsonClient implements AutoCloseable {
      * @param json the only argument, or an object with the arguments by name, or an array of them; blank for none
      */
     public CompletionStage<Reply> call(CallOptions options, String method, String json) {
-        if (!method.isEmpty() && !JsonMethodCall.isName(method)) {
-            return CompletableFuture.completedFuture(new UnknownMethod("a method " + JsonMethodCall.RULE));
-        }
-        String request = json.isBlank() ? "null" : json;
-        CompletableFuture<Object> call = handle.call(
-                        routes.options(options, method, request),
-                        JsonMethodCall.of(method, new JsonCall(request, true, true)))
-                .toCompletableFuture();
+        CompletableFuture<OutsideReply> call = calls.call(options, method, JsonCall.of(json));
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        var unused = call.whenComplete((response, failure) -> {
+        var unused = call.whenComplete((answer, failure) -> {
             if (failure != null) {
                 reply.completeExceptionally(failure);
-            } else if (!reply.complete(reply(call, response, method))) {
-                handle.discard(call);
+            } else if (!reply.complete(replyOf(answer)) && answer instanceof JsonStream unread) {
+                unread.discard();
             }
         });
         var unusedToo = reply.whenComplete((answer, failure) -> call.cancel(false));
         return reply;
     }
 
-    private Reply reply(CompletableFuture<Object> call, Object response, String method) {
-        if (response instanceof StreamCall.Opened opened) {
-            routes.learn(method, opened.routing());
-            return new Streaming(new JsonStream(handle, system, call, ThrewInStream::new));
+    private static Reply replyOf(OutsideReply answer) {
+        if (answer instanceof OutsideReply.Result result) {
+            return new Returned(result.value().json());
+        } else if (answer instanceof JsonStream stream) {
+            return new Streaming(stream);
+        } else if (answer instanceof OutsideReply.ExpectedException thrown) {
+            return threwOf(thrown);
+        } else if (answer instanceof OutsideReply.WrongInput wrong) {
+            return new Refused(wrong.why());
         }
-        if (!(response instanceof JsonCall.Reply reply)) {
-            return new Refused("the deployment does not answer in JSON");
-        }
-        if (!reply.json().isEmpty()) {
-            routes.learn(method, reply.routing());
-        }
-        if (!reply.thrown().isEmpty()) {
-            return threwIn(reply);
-        } else if (reply.isUnknownMethod()) {
-            return new UnknownMethod(reply.refusal());
-        }
-        return reply.refusal().isEmpty() ? new Returned(reply.json()) : new Refused(reply.refusal());
+        return new UnknownMethod(((OutsideReply.NoSuchMethod) answer).why());
     }
 
-    private static Threw threwIn(JsonCall.Reply reply) {
-        int status = reply.status() == 0 ? JsonCall.Reply.DEFAULT_STATUS : reply.status();
-        return new Threw(reply.thrown(), reply.refusal(), reply.json(), status);
+    private static Threw threwOf(OutsideReply.ExpectedException thrown) {
+        return new Threw(thrown.type(), thrown.message(), thrown.fields(), thrown.status());
     }
 
     /**
@@ -167,18 +139,12 @@ public final class JsonClient implements AutoCloseable {
      * @hidden
      */
     public CompletionStage<Optional<JsonDescription>> schemas(Duration timeout) {
-        Optional<JsonDescription> own = ownSchemas.get();
-        return own.isPresent()
-                ? CompletableFuture.completedFuture(own)
-                : handle.call(CallOptions.idempotent().withTimeout(timeout), JsonCall.DESCRIPTION)
-                        .thenApply(response -> response instanceof JsonCall.Reply reply
-                                ? JsonDescription.in(reply)
-                                : Optional.empty());
+        return calls.schemas(timeout);
     }
 
     /** Accepts no more calls. Those under way are answered. */
     @Override
     public void close() {
-        handle.close();
+        calls.close();
     }
 }

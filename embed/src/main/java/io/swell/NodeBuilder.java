@@ -2,6 +2,7 @@ package io.swell;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.handle.CallInterceptor;
@@ -22,6 +23,7 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
+import io.swell.shared.json.JsonMappers;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.trace.Interceptors;
 import io.swell.value.ValueModule;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,6 +74,7 @@ public final class NodeBuilder {
     private final List<ExceptionPolicy> exceptionPolicies = new ArrayList<>();
     private final List<Class<?>> checkedServices = new ArrayList<>();
     private final List<Supplier<Optional<String>>> readinessChecks = new ArrayList<>();
+    private final List<Consumer<ObjectMapper>> jsonCustomizers = new ArrayList<>();
     private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
@@ -194,6 +198,17 @@ public final class NodeBuilder {
         return this;
     }
 
+    /**
+     * Changes the Jackson mapper for calls in JSON, such as those over HTTP: its modules, mix-ins, naming strategy or features. Replicas
+     * convert the JSON, so all nodes that have the service need it. Values between nodes are not affected.
+     *
+     * @param customizer runs after Swell's defaults and earlier customizers, for each of up to two mappers, on any thread
+     */
+    public NodeBuilder json(Consumer<ObjectMapper> customizer) {
+        jsonCustomizers.add(customizer);
+        return this;
+    }
+
     /** Lets the program's actor system end as one that Swell has made: with {@link Swell#close}, or if {@link #start} fails. */
     public NodeBuilder endSystemWithNode() {
         endsGivenSystem = true;
@@ -253,6 +268,7 @@ public final class NodeBuilder {
             requireDeployments();
         }
         modules.forEach(PayloadFormat.get(system)::register);
+        jsonCustomizers.forEach(JsonMappers.get(system)::customize);
         Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
         handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
         List<Class<?>> services = new ArrayList<>(checkedServices);

@@ -26,12 +26,12 @@ import io.swell.replica.running.CurrentReplica;
 import io.swell.service.ServiceDescription;
 import io.swell.service.client.KnownServices;
 import io.swell.service.client.ServiceClient;
+import io.swell.service.outside.OutsideCalls;
 import io.swell.service.running.ServiceFormat;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
@@ -96,7 +96,7 @@ public final class Swell implements Extension, AutoCloseable {
         this.parts = ProcessParts.start(
                 system, settings, system.registerExtension(Handlers.ID).factories());
         this.orders = new ScalingOrders(system, parts.controller());
-        this.services = new KnownServices(parts.handlers());
+        this.services = parts.services();
         LateTermination.warn(system.settings().config());
         parts.startHttp(this);
     }
@@ -213,11 +213,7 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     private String handlerClassOf(DeploymentId deployment) {
-        return settings.deployments().stream()
-                .filter(it -> it.id().equals(deployment))
-                .findAny()
-                .map(DeploymentConfig::handler)
-                .orElse("");
+        return parts.handlerClassOf(deployment);
     }
 
     /**
@@ -237,13 +233,8 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** Creates a client that calls a service or a handler with JSON. It lives as long as a {@linkplain #handle handle}. */
     public JsonClient jsonClient(String deployment) {
-        DeploymentId id = new DeploymentId(deployment);
-        String handlerClass = handlerClassOf(id);
-        return new JsonClient(
-                handle(deployment, Object.class, Object.class),
-                system,
-                () -> services.of(id, handlerClass),
-                () -> services.inJson(id, handlerClass, PayloadJson.get(system)));
+        OutsideCalls calls = parts.outsideCalls(new DeploymentId(deployment));
+        return new JsonClient(calls);
     }
 
     /**

@@ -17,6 +17,7 @@ import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.DeploymentHandle;
 import io.swell.handle.HandleActor;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.HandleThreads;
@@ -37,8 +38,12 @@ import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.running.CurrentReplica;
 import io.swell.replica.running.KeyLookups;
+import io.swell.service.client.KnownServices;
+import io.swell.service.outside.OutsideCalls;
 import io.swell.service.running.ServiceHandlers;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
@@ -85,6 +90,7 @@ public final class ProcessParts implements HandleRegistry {
     private final ActorSystem<?> system;
     private final SwellSettings settings;
     private final HandlerFactories handlers;
+    private final KnownServices services;
     private final NodeMetrics metrics;
     private final Props handleProps;
     private final ActorRef<ControllerCommand> controller;
@@ -163,6 +169,7 @@ public final class ProcessParts implements HandleRegistry {
         this.system = system;
         this.settings = settings;
         this.handlers = handlers;
+        this.services = new KnownServices(handlers);
         this.leavingLimit = time.forReplicas();
         this.metrics = NodeMetrics.get(system);
         this.handleProps = HandleThreads.register(system);
@@ -214,7 +221,7 @@ public final class ProcessParts implements HandleRegistry {
         ServiceTimesActor.start(system, servedForHistory);
         QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
         this.management = settings.management().enabled()
-                ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::spawnHandle))
+                ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
                 : Optional.empty();
     }
 
@@ -229,7 +236,7 @@ public final class ProcessParts implements HandleRegistry {
 
     /** Starts HTTP for callers if it is enabled. It comes last, since it calls through {@code swell}. */
     public void startHttp(Swell swell) {
-        http = HttpEndpoint.start(new HttpEndpoint.Node(system, settings, swell, directory));
+        http = HttpEndpoint.start(new HttpEndpoint.Node(system, settings, swell, directory, this::outsideCalls));
     }
 
     public Optional<HttpEndpoint> http() {
@@ -238,6 +245,31 @@ public final class ProcessParts implements HandleRegistry {
 
     public HandlerFactories handlers() {
         return handlers;
+    }
+
+    public KnownServices services() {
+        return services;
+    }
+
+    /** The class that this process's configuration names; empty for none. */
+    public String handlerClassOf(DeploymentId deployment) {
+        return settings.deployments().stream()
+                .filter(it -> it.id().equals(deployment))
+                .findAny()
+                .map(DeploymentConfig::handler)
+                .orElse("");
+    }
+
+    /** A new client with a handle of its own. */
+    public OutsideCalls outsideCalls(DeploymentId deployment) {
+        DeploymentHandle<Object, Object> handle = new DeploymentHandle<>(
+                deployment,
+                () -> spawnHandle(deployment),
+                system,
+                Object.class,
+                settings.handle().requestTimeout());
+        CurrentReplica.actor().ifPresent(handle::restWith);
+        return new OutsideCalls(handle, system, services, handlerClassOf(deployment));
     }
 
     public ActorRef<HandleCommand> spawnHandle(DeploymentId deployment) {

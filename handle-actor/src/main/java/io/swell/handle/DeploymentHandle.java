@@ -250,6 +250,18 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         }
     }
 
+    /**
+     * Counts a request as load before it can be sent, such as an upload that waits for memory.
+     *
+     * @return ends the counting; to be run once
+     * @hidden
+     */
+    public Runnable countAsWaiting() {
+        ActorRef<HandleCommand> handle = actor();
+        handle.tell(HandleActor.Outside.BEGINS);
+        return () -> handle.tell(HandleActor.Outside.ENDS);
+    }
+
     private Duration timeoutOf(CallOptions options) {
         return Objects.requireNonNullElse(options.timeout, defaultTimeout);
     }

@@ -70,6 +70,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     /** Names the owner of the handle, and the code to run when that actor has ended. */
     record EndWith(ActorRef<?> owner, Runnable ending) implements HandleCommand.Local {}
 
+    /** A request that cannot become a call yet begins or ends to wait. */
+    enum Outside implements HandleCommand.Local {
+        BEGINS,
+        ENDS
+    }
+
     private record OwnerEnded(Runnable ending) implements HandleCommand.Local {}
 
     /** Much longer than a call takes to arrive from a thread of this process. */
@@ -219,6 +225,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             getContext().watchWith(with.owner(), new OwnerEnded(with.ending()));
         } else if (command instanceof OwnerEnded ended) {
             ended.ending().run();
+        } else if (command instanceof Outside wait) {
+            ongoing.waitsOutside(wait == Outside.BEGINS, now);
         } else if (command == SlotFreed.INSTANCE) {
             dispatcher.dispatch(now);
         } else {

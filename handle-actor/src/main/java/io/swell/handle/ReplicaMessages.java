@@ -19,7 +19,6 @@ import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.WireFormat;
-import io.swell.shared.trace.Baggage;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Unsent;
 import java.io.NotSerializableException;
@@ -66,7 +65,7 @@ final class ReplicaMessages implements ReplicaSender {
                 payload = format.local(call.content());
             } else {
                 payload = payload.encode(serialization, WireFormat.of(replica));
-                bytes = payload.encodedSize() + Baggage.bytesOf(call.context().baggage());
+                bytes = payload.encodedSize() + call.context().bytes();
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {
                     HandleLog.unsendable(id, tooLarge.get());

@@ -29,6 +29,22 @@ public interface RequestContext {
     }
 
     /**
+     * The name of the token with which a client of the HTTP port has caused this request, also through other deployments. For the
+     * operators' endpoint it is {@code operator:NAME}. Empty without a token, and for calls that a program makes by itself.
+     */
+    default Optional<String> callerName() {
+        return Optional.empty();
+    }
+
+    /**
+     * The headers of that client which {@code swell.http.passed-headers} names, by their names in lower case; immutable. The client
+     * chooses their values, unless a proxy replaces them.
+     */
+    default Map<String, String> callerHeaders() {
+        return Map.of();
+    }
+
+    /**
      * Runs work of this request on another thread than that of {@code handle}, as in {@code thenCompose}: its calls of other
      * deployments keep the request's id, baggage, trace, deadline and priority, and are cancelled with it.
      * Calls made by {@code handle} itself do so anyway.

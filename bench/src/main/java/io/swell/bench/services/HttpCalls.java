@@ -19,17 +19,31 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** wrk calls a service over HTTP, and the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. */
+/** wrk calls a service over HTTP, and the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
+ * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM. */
 public final class HttpCalls implements Bench {
 
     private static final double LEAST_SHARE = 0.7;
+    private static final double LEAST_SHARE_FOR_BODIES = 0.5;
+    private static final int CONNECTIONS_FOR_BODIES = 8;
     private static final int HEAP_MEBIBYTES = 512;
+
+    private static final String SMALL_JSON =
+            """
+            wrk.headers["Content-Type"] = "application/json"
+            wrk.body = '{"language": "en", "text": "the tide comes in and the tide goes out"}'
+            """;
+
+    private static final String LARGE_BODY =
+            """
+            wrk.headers["Content-Type"] = "application/octet-stream"
+            wrk.headers["Accept"] = "application/octet-stream"
+            wrk.body = string.rep("0123456789", 100000)
+            """;
 
     private static final String SCRIPT =
             """
             wrk.method = "POST"
-            wrk.headers["Content-Type"] = "application/json"
-            wrk.body = '{"language": "en", "text": "the tide comes in and the tide goes out"}'
             done = function(summary, latency)
               local e = summary.errors
               print(string.format("result %d %d %d %d", summary.requests, summary.duration,
@@ -54,17 +68,17 @@ public final class HttpCalls implements Bench {
 
     @Override
     public String question() {
-        return "how many calls over HTTP does a node answer, beside the same handler behind plain Akka HTTP? Needs wrk";
+        return "how many calls over HTTP does a node answer, beside the same handler behind plain Akka HTTP, and for bodies of 1 MB behind plain Netty? Needs wrk";
     }
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        try (ChildJvm plain = ChildJvm.start("plain", HttpNode.class, HEAP_MEBIBYTES, "plain");
-                ChildJvm swell = ChildJvm.start("swell", HttpNode.class, HEAP_MEBIBYTES, "swell")) {
-            Path script = Files.writeString(Files.createTempFile("swell-bench-", ".lua"), SCRIPT);
+        try {
+            Path script = Files.createTempFile("swell-bench-", ".lua");
             try {
-                BenchReport report = compare(plain, swell, script, call.quick());
-                swell.requireCleanLog();
+                BenchReport report = new BenchReport("http");
+                smallJson(report, Files.writeString(script, SMALL_JSON + SCRIPT), call.quick());
+                largeBodies(report, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
                 return report;
             } finally {
                 Files.delete(script);
@@ -74,57 +88,111 @@ public final class HttpCalls implements Bench {
         }
     }
 
-    private static String url(ChildJvm node) {
-        return "http://127.0.0.1:" + node.ask("port").get("port").asInt() + "/words/";
+    private static void smallJson(BenchReport report, Path script, boolean isQuick) throws IOException {
+        try (ChildJvm plain = ChildJvm.start("plain", HttpNode.class, HEAP_MEBIBYTES, "plain");
+                ChildJvm swell = ChildJvm.start("swell", HttpNode.class, HEAP_MEBIBYTES, "swell")) {
+            compare(report, plain, swell, script, isQuick);
+            swell.requireCleanLog();
+        }
     }
 
-    private static BenchReport compare(ChildJvm plainNode, ChildJvm swellNode, Path script, boolean isQuick)
+    private static void largeBodies(BenchReport report, Path script, boolean isQuick) throws IOException {
+        try (ChildJvm plainBack = ChildJvm.start("plain-back", BodyNode.class, HEAP_MEBIBYTES, "plain");
+                ChildJvm plain = ChildJvm.start("plain", BodyNode.class, HEAP_MEBIBYTES, "plain", port(plainBack));
+                ChildJvm swellBack = ChildJvm.start("swell-back", BodyNode.class, HEAP_MEBIBYTES, "swell");
+                ChildJvm swell = ChildJvm.start("swell", BodyNode.class, HEAP_MEBIBYTES, "swell", port(swellBack))) {
+            warmUp(plain, script, List.of(url(plain, "bodies") + "echo"), CONNECTIONS_FOR_BODIES, isQuick);
+            warmUp(
+                    swell,
+                    script,
+                    List.of(url(swell, "bodies") + "length", url(swell, "bodies") + "echo"),
+                    CONNECTIONS_FOR_BODIES,
+                    isQuick);
+            TextTable table = newTable();
+            for (String method : List.of("length", "echo")) {
+                String what = method.equals("echo") ? ", 1 MB in and out" : ", 1 MB in";
+                List<Variant> variants = List.of(
+                        new Variant("plain Netty" + what, url(plain, "bodies") + method),
+                        new Variant("Swell" + what, url(swell, "bodies") + method));
+                measure(variants, script, CONNECTIONS_FOR_BODIES, isQuick);
+                addRows(report, table, variants, CONNECTIONS_FOR_BODIES, LEAST_SHARE_FOR_BODIES);
+            }
+            report.table(table);
+            swell.requireCleanLog();
+        }
+    }
+
+    private static String port(ChildJvm node) {
+        return node.ask("port").get("port").asText();
+    }
+
+    private static String url(ChildJvm node, String deployment) {
+        return "http://127.0.0.1:" + port(node) + "/" + deployment + "/";
+    }
+
+    private static void compare(
+            BenchReport report, ChildJvm plainNode, ChildJvm swellNode, Path script, boolean isQuick)
             throws IOException {
-        String plain = url(plainNode);
-        String swell = url(swellNode);
-        warmUp(plainNode, script, List.of(plain + "blocking"), isQuick);
-        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), isQuick);
-        BenchReport report = new BenchReport("http");
-        TextTable table = new TextTable(">connections", "server", ">calls/s", ">of plain", ">p99 ms", ">failed");
+        String plain = url(plainNode, "words");
+        String swell = url(swellNode, "words");
+        warmUp(plainNode, script, List.of(plain + "blocking"), 64, isQuick);
+        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), 64, isQuick);
+        TextTable table = newTable();
         for (int connections : List.of(64, 1_000)) {
-            Variant reference = new Variant("plain Akka HTTP", plain + "blocking");
             List<Variant> variants = List.of(
-                    reference,
+                    new Variant("plain Akka HTTP", plain + "blocking"),
                     new Variant("Swell, blocking method", swell + "blocking"),
                     new Variant("Swell, async method", swell + "async"));
-            for (int i = 0; i < (isQuick ? 1 : 5); i++) {
-                for (Variant variant : variants) {
-                    Round round = wrk(script, variant.url(), connections, 3);
-                    variant.perSecond().add(round.perSecond());
-                    variant.p99Millis().add(round.p99Millis());
-                    variant.failed().add(round.failed());
-                }
-            }
+            measure(variants, script, connections, isQuick);
+            addRows(report, table, variants, connections, LEAST_SHARE);
+        }
+        report.table(table);
+    }
+
+    private static TextTable newTable() {
+        return new TextTable(">connections", "server", ">calls/s", ">of plain", ">p99 ms", ">failed");
+    }
+
+    private static void measure(List<Variant> variants, Path script, int connections, boolean isQuick)
+            throws IOException {
+        for (int i = 0; i < (isQuick ? 1 : 5); i++) {
             for (Variant variant : variants) {
-                Samples share = variant.perSecond().dividedBy(reference.perSecond());
-                table.row(
-                        connections,
-                        variant.name(),
-                        variant.perSecond().text("%,.0f"),
-                        share.text("%.2f"),
-                        variant.p99Millis().text("%.0f"),
-                        variant.allFailed());
-                if (!variant.name().equals(reference.name())) {
-                    String what = variant.name() + ", " + connections + " connections";
-                    report.must(Must.atLeast(what, "of plain", LEAST_SHARE, share.median()))
-                            .must(Must.atMost(what, "failed", 0, (double) variant.allFailed()));
-                }
+                Round round = wrk(script, variant.url(), connections, 3);
+                variant.perSecond().add(round.perSecond());
+                variant.p99Millis().add(round.p99Millis());
+                variant.failed().add(round.failed());
             }
         }
-        return report.table(table);
+    }
+
+    /** @param variants the first is the plain one */
+    private static void addRows(
+            BenchReport report, TextTable table, List<Variant> variants, int connections, double leastShare) {
+        Variant reference = variants.get(0);
+        for (Variant variant : variants) {
+            Samples share = variant.perSecond().dividedBy(reference.perSecond());
+            table.row(
+                    connections,
+                    variant.name(),
+                    variant.perSecond().text("%,.0f"),
+                    share.text("%.2f"),
+                    variant.p99Millis().text("%.0f"),
+                    variant.allFailed());
+            if (!variant.name().equals(reference.name())) {
+                String what = variant.name() + ", " + connections + " connections";
+                report.must(Must.atLeast(what, "of plain", leastShare, share.median()))
+                        .must(Must.atMost(what, "failed", 0, (double) variant.allFailed()));
+            }
+        }
     }
 
     /** Calls until the JVM spends less than a twentieth of the time compiling. */
-    private static void warmUp(ChildJvm node, Path script, List<String> urls, boolean isQuick) throws IOException {
+    private static void warmUp(ChildJvm node, Path script, List<String> urls, int connections, boolean isQuick)
+            throws IOException {
         JsonNode before = node.ask("mark");
         for (int i = 0; i < (isQuick ? 3 : 20); i++) {
             for (String url : urls) {
-                wrk(script, url, 64, 6 / urls.size());
+                wrk(script, url, connections, 6 / urls.size());
             }
             JsonNode after = node.ask("mark");
             if (20 * between(before, after, "compilingNanos") < between(before, after, "nanoTime")) {

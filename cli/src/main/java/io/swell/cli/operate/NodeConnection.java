@@ -10,6 +10,7 @@ import io.swell.shared.input.NearestKey;
 import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.IdleAdvice;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.URI;
@@ -140,20 +141,31 @@ public final class NodeConnection {
         }
     }
 
-    /** Returns the body of the answer whatever its status, since a long call also fails with 200. */
-    String post(String path, String body) throws NotDone {
-        return exchange(url.resolve(path), "POST", body).body();
+    /** Returns the body of the answer whatever its status, since a long call also fails with 200. It may be a stream of lines. */
+    InputStream call(String path, String contentType, byte[] body) throws NotDone {
+        return exchange(
+                        HttpRequest.newBuilder(url.resolve(path))
+                                .header("Content-Type", contentType)
+                                .header("Accept", "application/x-ndjson, application/json")
+                                .POST(BodyPublishers.ofByteArray(body)),
+                        BodyHandlers.ofInputStream())
+                .body();
     }
 
     private HttpResponse<String> exchange(URI uri, String method, String body) throws NotDone {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(uri).timeout(ANSWER_TIMEOUT);
-        token.ifPresent(it -> builder.header("Authorization", "Bearer " + it));
+        HttpRequest.Builder builder = HttpRequest.newBuilder(uri);
         builder.method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (!body.isEmpty()) {
             builder.header("Content-Type", "application/json");
         }
+        return exchange(builder, BodyHandlers.ofString(StandardCharsets.UTF_8));
+    }
+
+    private <T> HttpResponse<T> exchange(HttpRequest.Builder request, HttpResponse.BodyHandler<T> reader)
+            throws NotDone {
+        token.ifPresent(it -> request.header("Authorization", "Bearer " + it));
         try {
-            return client.send(builder.build(), BodyHandlers.ofString(StandardCharsets.UTF_8));
+            return client.send(request.timeout(ANSWER_TIMEOUT).build(), reader);
         } catch (HttpTimeoutException e) {
             throw new NotDone(url + " did not answer in time");
         } catch (ConnectException e) {

@@ -17,6 +17,7 @@ import io.swell.shared.recording.LoadRow;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingWriter;
 import io.swell.testsupport.FreePorts;
+import io.swell.value.Blob;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,25 @@ class OperatorCommandsTest {
         @Override
         public CompletionStage<String> handle(String request, RequestContext context) {
             return CompletableFuture.completedFuture(request);
+        }
+    }
+
+    public interface Texts {
+        Blob repeat(Blob file, int times);
+
+        Stream<Integer> count(int to);
+    }
+
+    public static final class LocalTexts implements Texts {
+        @Override
+        public Blob repeat(Blob file, int times) {
+            return Blob.of((file.fileName() + new String(file.bytes(), StandardCharsets.UTF_8).repeat(times))
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public Stream<Integer> count(int to) {
+            return Stream.of(1, 2, 3, 0).limit(to).map(number -> 6 / number);
         }
     }
 
@@ -144,6 +166,47 @@ class OperatorCommandsTest {
 
         assertThat(swell("call", "echo", "--example", "--url", url)).isEqualTo(ExitCode.OK);
         assertThat(out()).isEqualTo("request   \"text\"\nresponse  \"text\"\n");
+    }
+
+    @Test
+    void callsWithAFileAndPrintsAStream() throws Exception {
+        Swell swell = Swell.get(node);
+        swell.deployments()
+                .apply(
+                        "texts",
+                        ConfigFactory.parseString(
+                                "resources.cpu = 0.1, handler = \"" + LocalTexts.class.getName() + "\""))
+                .toCompletableFuture()
+                .get(60, TimeUnit.SECONDS);
+        String file = "file=" + Files.writeString(folder.resolve("in.txt"), "x".repeat(700_000));
+        Path output = folder.resolve("out");
+        try {
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> swell("call", "texts.count", "3", "--url", url) == ExitCode.OK);
+            assertThat(out()).isEqualTo("6\n3\n2\n");
+
+            assertThat(swell(
+                            "call",
+                            "texts.repeat",
+                            "{\"times\": 2}",
+                            "--file",
+                            file,
+                            "--output",
+                            output.toString(),
+                            "--url",
+                            url))
+                    .as(this::err)
+                    .isEqualTo(ExitCode.OK);
+            assertThat(output).hasSize(1_400_006).content().startsWith("in.txtxx");
+
+            assertThat(swell("call", "texts.count", "4", "--output", output.toString(), "--url", url))
+                    .isEqualTo(ExitCode.FAILURE);
+            assertThat(err()).contains("ArithmeticException");
+            assertThat(output).doesNotExist();
+        } finally {
+            swell.deployments().remove("texts").toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
     }
 
     @Test

@@ -10,11 +10,11 @@ import akka.http.javadsl.settings.ServerSettings;
 import akka.stream.javadsl.Flow;
 import com.typesafe.config.ConfigFactory;
 import io.swell.node.management.access.TokenFile;
+import io.swell.service.outside.OutsideCalls;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
-import io.swell.shared.protocol.HandleCommand;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class ManagementEndpoint {
             ActorSystem<?> system,
             SwellSettings process,
             ActorRef<ControllerCommand> controller,
-            Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+            Function<DeploymentId, OutsideCalls> clients) {
         ManagementSettings settings = process.management();
         ControllerClient client = new ControllerClient(system, controller, settings.controllerTimeout());
         List<ManagementPart.Answers> parts =
@@ -77,7 +77,7 @@ public final class ManagementEndpoint {
                         .toList();
         AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
         ManagementRoutes routes = new ManagementRoutes(
-                system, settings, access, client, new CallRoutes(system, process, client, newHandle), parts);
+                system, settings, access, client, new CallRoutes(system, process, client, clients), parts);
         IdleConnections connections = new IdleConnections(routes::answer);
         String host = settings.host().replaceAll("[\\[\\]]", "");
         CompletionStage<URI> url = Http.get(system)

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.scaladsl.model.EntityStreamSizeException;
+import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -37,15 +38,20 @@ public final class RequestBody {
 
     /** The same with another limit. */
     public static CompletionStage<String> read(HttpRequest request, ActorSystem<?> system, int mostBytes) {
+        return bytes(request, system, mostBytes, TIMEOUT).thenApply(ByteString::utf8String);
+    }
+
+    static CompletionStage<ByteString> bytes(
+            HttpRequest request, ActorSystem<?> system, int mostBytes, Duration timeout) {
         if (request.entity().getContentLengthOption().orElse(0) > mostBytes) {
             request.discardEntityBytes(system);
             return CompletableFuture.failedFuture(tooLarge(mostBytes));
         }
         return request.entity()
                 .withSizeLimit(mostBytes)
-                .toStrict(TIMEOUT.toMillis(), system)
-                .thenApply(entity -> entity.getData().utf8String())
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(inWords(failure, mostBytes)));
+                .toStrict(timeout.toMillis(), system)
+                .thenApply(entity -> entity.getData())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(inWords(failure, mostBytes, timeout)));
     }
 
     /**
@@ -87,7 +93,7 @@ public final class RequestBody {
                 BadInput.describe("body", "must have at most " + mostBytes + " bytes", "more"));
     }
 
-    private static Refusal inWords(Throwable failure, int mostBytes) {
+    private static Refusal inWords(Throwable failure, int mostBytes, Duration timeout) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof EntityStreamSizeException) {
@@ -96,7 +102,7 @@ public final class RequestBody {
         return cause instanceof TimeoutException
                 ? new Refusal(
                         StatusCodes.REQUEST_TIMEOUT,
-                        BadInput.describe("body", "must come within " + DurationText.of(TIMEOUT), "incomplete"))
+                        BadInput.describe("body", "must come within " + DurationText.of(timeout), "incomplete"))
                 : Refusal.badRequest("body", "must be complete", "broken off");
     }
 }

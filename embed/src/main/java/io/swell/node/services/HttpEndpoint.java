@@ -5,10 +5,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.swell.Swell;
+import io.swell.service.outside.OutsideCalls;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.HttpSettings;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DirectoryCommand;
 import java.net.URI;
 import java.time.Duration;
@@ -16,12 +18,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** HTTP for callers, which the artifact {@code swell-http} implements. It ends with its actor system. */
 public interface HttpEndpoint {
 
-    /** The process that it serves for. */
-    record Node(ActorSystem<?> system, SwellSettings settings, Swell swell, ActorRef<DirectoryCommand> directory) {}
+    /**
+     * The process that it serves for.
+     *
+     * @param clients creates a client of a deployment
+     */
+    record Node(
+            ActorSystem<?> system,
+            SwellSettings settings,
+            Swell swell,
+            ActorRef<DirectoryCommand> directory,
+            Function<DeploymentId, OutsideCalls> clients) {}
 
     /** Found with {@link ServiceLoader}. Both methods throw {@link InvalidConfiguration} if a file or the port cannot be used. */
     interface Provider {

@@ -4,6 +4,7 @@ import io.swell.handle.routing.Attempt.Stage;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.shared.protocol.service.Declinable;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
@@ -166,6 +167,12 @@ public final class Call {
     Attempt newAttempt() {
         latest = new Attempt(this, latest);
         return latest;
+    }
+
+    boolean isDeclinedBy(RequestOutcome outcome) {
+        return content instanceof Declinable request
+                && outcome instanceof RequestOutcome.Completed completed
+                && request.isDeclinedBy(completed.response());
     }
 
     /** Whether it has been retried or hedged. */

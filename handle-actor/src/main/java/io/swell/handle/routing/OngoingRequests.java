@@ -11,6 +11,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.Failure;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,20 @@ public final class OngoingRequests {
     /** Accepts a new call that has to wait. */
     void enqueue(Call call, long nowNanos) {
         attempts.queue().add(accept(call, nowNanos));
+        askForReplicas();
+    }
+
+    /** Counts a request as queued, or no longer, that cannot become a call yet. It is load, and its call will be the arrival. */
+    public void waitsOutside(boolean begins, long nowNanos) {
+        if (begins) {
+            meter.repeated(nowNanos);
+            askForReplicas();
+        } else {
+            meter.superseded(nowNanos, false);
+        }
+    }
+
+    private void askForReplicas() {
         if (running.isEmpty() || meter.isPastEdge()) {
             listener.needsReplicas();
         }
@@ -108,10 +123,17 @@ public final class OngoingRequests {
     /** Queues another attempt beside one that was sent; null if policy or budget forbid it. */
     @Nullable
     Attempt repeat(Attempt sent, CallEvent reason, long nowNanos) {
+        return repeat(sent, reason, false, nowNanos);
+    }
+
+    private @Nullable Attempt repeat(Attempt sent, CallEvent reason, boolean isFree, long nowNanos) {
         if (!RetryPolicy.allows(sent, reason, running, nowNanos)) {
             return null;
         }
-        if (!running.history().budget().withdraw(running.limits().routing().retryBudget(), nowNanos)) {
+        if (!isFree
+                && !running.history()
+                        .budget()
+                        .withdraw(running.limits().routing().retryBudget(), nowNanos)) {
             listener.happened(CallEvent.REFUSED_BUDGET);
             return null;
         }
@@ -138,11 +160,26 @@ public final class OngoingRequests {
             return;
         }
         RequestOutcome outcome = decoded.get();
+        if (attempt.call().isDeclinedBy(outcome)) {
+            declined(attempt, outcome, nowNanos);
+            return;
+        }
         running.history().record(attempt, outcome instanceof Failure ? Result.FAILED : Result.ANSWERED, nowNanos);
         if (outcome instanceof Failure failure) {
             retryOrFail(attempt, failure, nowNanos);
         } else {
             finish(attempt, outcome, nowNanos);
+        }
+    }
+
+    /** Another replica is tried. It counts against no replica, since the caller may have misspelt a name. */
+    private void declined(Attempt attempt, RequestOutcome answer, long nowNanos) {
+        repeat(attempt, CallEvent.RETRY_TRY_AGAIN, RetryPolicy.isFreeAfterDecline(attempt.call()), nowNanos);
+        if (attempt.call().openBeside(attempt).isEmpty()) {
+            finish(attempt, answer, nowNanos);
+        } else {
+            attempt.failed(new HandlerFailed(deployment, HandlerFailed.TRY_AGAIN, "it has declined the call"));
+            attempts.end(attempt, nowNanos);
         }
     }
 

@@ -13,7 +13,15 @@ final class RetryPolicy {
 
     private static final int MOST_RUNS = 3;
 
+    /** Limits what a misspelt name of a method costs in a large deployment. */
+    private static final int MOST_FREE_DECLINES = 16;
+
     private RetryPolicy() {}
+
+    /** Whether the next attempt needs no budget: a declined one has run no code, and during an update most are declined. */
+    static boolean isFreeAfterDecline(Call call) {
+        return call.attempts().count() <= MOST_FREE_DECLINES;
+    }
 
     /** Why another replica may succeed where this failure occurred; null if it would fail alike. */
     static @Nullable CallEvent reasonFor(RequestOutcome.Failure failure) {

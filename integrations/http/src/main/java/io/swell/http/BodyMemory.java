@@ -1,15 +1,23 @@
 package io.swell.http;
 
 import io.swell.shared.config.HttpSettings;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Limits the bytes of all requests that are not answered, and of all responses that are not read. Thread-safe. */
+/**
+ * Limits the bytes of all requests that are not answered, and of all responses that are not read. Thread-safe.
+ *
+ * <p>A request takes memory as its bytes arrive, and waits if there is none. It gets bytes only while all that it still needs is
+ * free, so half-received bodies never block each other for good (the banker's algorithm). Requests begin in the order of their
+ * arrival, and only when the rest of those under way fits beside them: otherwise many halves would fill the memory.
+ */
 final class BodyMemory {
 
     /** A body is copied several times on its way to a handler. */
     private static final int SHARE_OF_HEAP = 16;
 
-    /** A quarter of the memory is kept for requests up to this size, so that large ones cannot lock out everybody. */
+    /** A quarter of the memory is kept for requests up to this size, so that they do not wait behind large ones. */
     private static final int SMALL_BYTES = 16 * 1_024;
 
     /** A response has cost work already, so responses may take this many times the limit before one is dropped. */
@@ -18,8 +26,11 @@ final class BodyMemory {
     private final long limit;
     private final long forLarge;
     private final long maxRequestSize;
-    private final AtomicLong requests = new AtomicLong();
     private final AtomicLong responses = new AtomicLong();
+    private final Set<Claim> waiting = new LinkedHashSet<>();
+    private long small;
+    private long large;
+    private long expected;
 
     BodyMemory(HttpSettings settings, long heapBytes) {
         this.limit = settings.maxBufferedSize().orElse(heapBytes / SHARE_OF_HEAP);
@@ -27,36 +38,113 @@ final class BodyMemory {
         this.maxRequestSize = settings.maxRequestSize();
     }
 
+    /** The most bytes that a body may have. */
+    long largestBody() {
+        return Math.min(maxRequestSize, forLarge);
+    }
+
     /** @throws Problem if no request may have this many bytes */
     void checkSize(long size) {
-        if (size > maxRequestSize) {
-            throw Problem.refusal(
-                    413, "the body must have at most " + maxRequestSize + " bytes (swell.http.max-request-size)");
-        }
-        if (size > forLarge) {
-            throw Problem.refusal(
-                    413,
-                    "the body must have at most " + forLarge + " bytes (swell.http.max-buffered-size, or the heap)");
+        if (size > largestBody()) {
+            String key = size > maxRequestSize ? "max-request-size" : "max-buffered-size, or the heap";
+            long most = size > maxRequestSize ? maxRequestSize : forLarge;
+            throw Problem.refusal(413, "the body must have at most " + most + " bytes (swell.http." + key + ")");
         }
     }
 
-    /**
-     * Takes more bytes for a request.
-     *
-     * @param size of its body, as far as it is known
-     * @throws Problem if they are not free
-     */
-    void takeForRequest(int more, long size) {
-        checkSize(size);
-        if (requests.addAndGet(more) > (size <= SMALL_BYTES ? limit : forLarge)) {
-            requests.addAndGet(-more);
-            throw Problem.refusal(
-                    503, "other requests take this node's memory for bodies (swell.http.max-buffered-size)");
+    /** The memory of one request. */
+    final class Claim {
+
+        private final long most;
+        private final Runnable wake;
+        private long ownSmall;
+        private long ownLarge;
+
+        /** The bytes that are kept free for it. */
+        private long ownExpected;
+
+        /**
+         * Takes nothing yet.
+         *
+         * @param most bytes that it may come to
+         * @param wake runs on any thread when a refused {@link #take} may succeed; must not block
+         */
+        Claim(long most, Runnable wake) {
+            this.most = most;
+            this.wake = wake;
+        }
+
+        /**
+         * Takes more bytes; false if it must wait for them.
+         *
+         * @param size of the body, as far as it is known
+         */
+        boolean take(long more, long size) {
+            synchronized (BodyMemory.this) {
+                if (size <= SMALL_BYTES && small + more <= limit - forLarge) {
+                    small += more;
+                    ownSmall += more;
+                } else if (mayTake()) {
+                    expect(ownLarge == 0 ? missing() - more : ownExpected - more);
+                    large += more;
+                    ownLarge += more;
+                } else {
+                    waiting.add(this);
+                    return false;
+                }
+                if (waiting.remove(this)) {
+                    wakeWaiting();
+                }
+                return true;
+            }
+        }
+
+        private boolean mayTake() {
+            return ownLarge > 0
+                    ? large + missing() <= forLarge
+                    : large + expected + missing() <= forLarge
+                            && (waiting.isEmpty() || waiting.iterator().next() == this);
+        }
+
+        private long missing() {
+            return most - ownSmall - ownLarge;
+        }
+
+        /** Keeps no more than this free for it, so that a slow or stalled client does not hold up others. */
+        void expectAtMost(long bytes) {
+            synchronized (BodyMemory.this) {
+                if (bytes < ownExpected) {
+                    expect(bytes);
+                    wakeWaiting();
+                }
+            }
+        }
+
+        private void expect(long bytes) {
+            expected += Math.max(0, bytes) - ownExpected;
+            ownExpected = Math.max(0, bytes);
+        }
+
+        /** Gives back all but this many bytes, and takes no more. */
+        void keep(long bytes) {
+            synchronized (BodyMemory.this) {
+                long keptSmall = Math.min(ownSmall, bytes);
+                long keptLarge = Math.min(ownLarge, bytes - keptSmall);
+                boolean helpsOthers = waiting.remove(this) || keptLarge < ownLarge || ownExpected > 0;
+                small -= ownSmall - keptSmall;
+                large -= ownLarge - keptLarge;
+                ownSmall = keptSmall;
+                ownLarge = keptLarge;
+                expect(0);
+                if (helpsOthers) {
+                    wakeWaiting();
+                }
+            }
         }
     }
 
-    void releaseRequest(long bytes) {
-        requests.addAndGet(-bytes);
+    private void wakeWaiting() {
+        waiting.stream().filter(Claim::mayTake).forEach(claim -> claim.wake.run());
     }
 
     /** Whether the bytes were free. A single response may have any size. */
@@ -73,12 +161,12 @@ final class BodyMemory {
         responses.addAndGet(-bytes);
     }
 
-    /** Whether clients that do not read their responses must make room. */
-    boolean isShortForResponses() {
-        return responses.get() > limit;
+    synchronized long used() {
+        return small + large + responses.get();
     }
 
-    long used() {
-        return requests.get() + responses.get();
+    /** The number of requests that wait for memory. */
+    synchronized int waiting() {
+        return waiting.size();
     }
 }

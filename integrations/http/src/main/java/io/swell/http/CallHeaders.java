@@ -9,9 +9,13 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.Priority;
 import io.swell.shared.input.WrittenDuration;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.OutsideCaller;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What the headers of a request say about its call.
@@ -58,8 +62,7 @@ record CallHeaders(CallContext context, CallOptions options, Duration timeout) {
         CallOptions options = CallOptions.defaults();
         String key = headers.get(KEY, "");
         if (!key.isEmpty()) {
-            options = options.withKey(
-                    new String(key.getBytes(ISO_8859_1), UTF_8)); // Netty reads each byte as a character
+            options = options.withKey(inUtf8(key));
         }
         String priority = headers.get(PRIORITY);
         if (priority != null) {
@@ -68,6 +71,22 @@ record CallHeaders(CallContext context, CallOptions options, Duration timeout) {
         String timeout = headers.get(TIMEOUT);
         return new CallHeaders(
                 context(headers, requestId), options, timeout == null ? longest : timeout(timeout, longest));
+    }
+
+    /** Adds the name of the caller's token, and those of its headers that have these names. */
+    CallHeaders from(String callerName, HttpHeaders headers, List<String> passed) {
+        if (callerName.isEmpty() && passed.isEmpty()) {
+            return this;
+        }
+        Map<String, String> values = passed.stream()
+                .filter(headers::contains)
+                .collect(Collectors.toMap(name -> name, name -> inUtf8(String.join(", ", headers.getAll(name)))));
+        return new CallHeaders(context.withCaller(new OutsideCaller(callerName, values)), options, timeout);
+    }
+
+    /** Netty reads each byte of a header as a character. */
+    static String inUtf8(String value) {
+        return new String(value.getBytes(ISO_8859_1), UTF_8);
     }
 
     private static CallContext context(HttpHeaders headers, String requestId) {

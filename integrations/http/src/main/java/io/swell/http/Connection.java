@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -26,6 +27,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.swell.shared.config.HttpSettings;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,6 +46,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private enum Phase {
         IDLE,
         RECEIVING,
+        /** The body waits for memory. Nothing is read, so the client waits too. */
+        WAITING,
         /** The call has its own timeout. */
         CALLING,
         SENDING,
@@ -59,6 +63,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private static final int PIECE_BYTES = 64 * 1_024;
 
     private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 1_024;
+
+    /** A reader's system takes up to 192 KiB at a time, which last three minutes at the lowest rate. */
+    private static final int READER_TIMEOUTS = 4;
+
     private static final long CHECK_NANOS = Duration.ofMillis(500).toNanos();
 
     /** How long the rest of a refused request is read: while it keeps coming, and at most. Both as in nginx. */
@@ -72,7 +80,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private final long clientTimeout;
     private final long idleTimeout;
 
-    /** Parts of requests that were sent before the present one was answered. Nothing more is read meanwhile. */
+    /**
+     * Parts of a body that waits for memory, or of requests that were sent before the present one was answered. Nothing more is read
+     * meanwhile.
+     */
     private final Deque<HttpObject> pipelined = new ArrayDeque<>(0);
 
     private volatile Phase phase = Phase.IDLE;
@@ -80,7 +91,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     /** When the connection was opened, its last response was sent, or its present request began. */
     private volatile long waitingSince = System.nanoTime();
 
-    private long deadline;
+    private volatile long deadline;
+    private long sentBytes;
     private long lastWritten;
     private int unfinishedWrites;
     private @Nullable Exchange exchange;
@@ -88,6 +100,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private boolean isRequestComplete;
     private boolean isLast;
     private boolean isResuming;
+
+    /** Whether the end of the connection is the end of a response that is not complete yet. */
+    private boolean isUnframed;
 
     private Connection(SocketChannel channel, HttpSettings settings, Connections all, Exchange.Shared shared) {
         this.channel = channel;
@@ -133,6 +148,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         }
         if (exchange != null) {
             exchange.abandon();
+            exchange.ended(false, sentBytes);
         }
         pipelined.forEach(ReferenceCountUtil::release);
         pipelined.clear();
@@ -145,7 +161,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         } else {
             Server.LOG.error("A connection failed unexpectedly client={}", channel.remoteAddress(), cause);
         }
-        channel.close();
+        abort();
     }
 
     // Requests
@@ -166,7 +182,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         HttpObject part = (HttpObject) message;
         if (isLast) {
             ReferenceCountUtil.release(part);
-        } else if (exchange != null && isRequestComplete) {
+        } else if (phase == Phase.WAITING || (exchange != null && isRequestComplete)) {
             pipelined.add(part);
             channel.config().setAutoRead(false);
         } else {
@@ -180,6 +196,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
                 if (phase == Phase.IDLE) {
                     enter(Phase.RECEIVING);
                 }
+                sentBytes = 0;
                 isRequestComplete = false;
                 exchange = new Exchange(this, head, shared);
             }
@@ -192,8 +209,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
             } else if (part instanceof HttpRequest) {
                 current.begin();
             } else if (part instanceof HttpContent content) {
-                current.add(content.content());
-                if (part instanceof LastHttpContent && !isLast) {
+                if (!current.add(content.content(), part instanceof LastHttpContent)) {
+                    phase = Phase.WAITING;
+                    pipelined.addFirst(content.retain());
+                    channel.config().setAutoRead(false);
+                } else if (part instanceof LastHttpContent && !isLast) {
                     isRequestComplete = true;
                     phase = Phase.CALLING;
                     current.answer();
@@ -209,6 +229,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private void refuse(Problem problem) {
         if (exchange == null) {
             isRequestComplete = false;
+            sentBytes = 0;
             exchange = new Exchange(this, new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/"), shared);
         }
         exchange.fail(problem);
@@ -232,6 +253,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
             channel.write(head);
             sendFrom(body, 0);
         } else {
+            sentBytes = body.length;
             end(new DefaultFullHttpResponse(
                     head.protocolVersion(),
                     head.status(),
@@ -253,13 +275,26 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         });
     }
 
-    /** Sends the head of a response of unknown length. HTTP/1.0, which nginx speaks to its servers, ends it with the connection. */
+    /**
+     * Sends the head of a response of unknown length. HTTP/1.0, which nginx speaks by default, ends it with the connection. Until it is
+     * complete, closing therefore resets the connection, also if the process is killed.
+     */
     void beginStream(HttpRequest request, HttpResponse head) {
         boolean hasChunks = request.protocolVersion().isKeepAliveDefault();
         HttpUtil.setTransferEncodingChunked(head, hasChunks);
         isLast |= !hasChunks;
+        if (!hasChunks) {
+            setUnframed(true);
+        }
         beginResponse(request, head, Phase.STREAMING);
         channel.writeAndFlush(head);
+    }
+
+    private void setUnframed(boolean is) {
+        isUnframed = is;
+        if (channel.isOpen()) {
+            channel.config().setSoLinger(is ? 0 : -1);
+        }
     }
 
     private void beginResponse(HttpRequest request, HttpResponse head, Phase next) {
@@ -273,18 +308,30 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         enter(next);
     }
 
-    /** Sends a piece of a body. A failure closes the connection. */
-    ChannelFuture write(ByteBuf piece) {
-        int bytes = piece.readableBytes();
-        if (unfinishedWrites++ == 0 && phase == Phase.STREAMING) {
+    /** Sends bytes of a body. A failure closes the connection. */
+    ChannelFuture write(ByteBuf bytes) {
+        if (unfinishedWrites == 0 && phase == Phase.STREAMING) {
             enter(phase); // the time until here was the handler's
         }
-        return channel.writeAndFlush(new DefaultHttpContent(piece)).addListener(written -> {
+        while (bytes.readableBytes() > PIECE_BYTES) {
+            writePiece(bytes.readRetainedSlice(PIECE_BYTES));
+        }
+        ChannelFuture last = writePiece(bytes);
+        channel.flush();
+        return last;
+    }
+
+    private ChannelFuture writePiece(ByteBuf piece) {
+        int bytes = piece.readableBytes();
+        unfinishedWrites++;
+        return channel.write(new DefaultHttpContent(piece)).addListener(written -> {
             unfinishedWrites--;
             lastWritten = System.nanoTime();
             progressed(bytes);
-            if (!written.isSuccess()) {
-                channel.close();
+            if (written.isSuccess()) {
+                sentBytes += bytes;
+            } else {
+                abort();
             }
         });
     }
@@ -293,6 +340,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     void end(LastHttpContent last) {
         enter(Phase.SENDING);
         channel.writeAndFlush(last).addListener(written -> {
+            if (exchange != null) {
+                exchange.ended(written.isSuccess(), sentBytes);
+            }
+            if (isUnframed && written.isSuccess()) {
+                setUnframed(false);
+            }
             exchange = null;
             waitingSince = System.nanoTime();
             if (!written.isSuccess() || (isLast && isRequestComplete && pipelined.isEmpty())) {
@@ -311,7 +364,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
 
     /** Ends the connection without ending the response, so that the client sees that it is incomplete. */
     void abort() {
-        channel.close();
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (isUnframed && first != null) {
+            first.close(); // past TLS, which would announce an orderly end
+        } else {
+            channel.close();
+        }
     }
 
     private void resume() {
@@ -319,7 +377,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
             return;
         }
         isResuming = true; // a request that is answered at once must not start the next one from within
-        while (!pipelined.isEmpty() && !isLast && (exchange == null || !isRequestComplete)) {
+        while (!pipelined.isEmpty() && !isLast && phase != Phase.WAITING && (exchange == null || !isRequestComplete)) {
             take(pipelined.remove());
         }
         isResuming = false;
@@ -331,16 +389,24 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     private void enter(Phase next) {
         phase = next;
         lastWritten = System.nanoTime();
-        deadline = lastWritten + clientTimeout;
+        deadline = lastWritten + allowance();
     }
 
-    /** Each byte earns time, but a client cannot save up more than the timeout. */
+    /** How far the client may fall behind. */
+    private long allowance() {
+        return phase == Phase.SENDING || phase == Phase.STREAMING ? READER_TIMEOUTS * clientTimeout : clientTimeout;
+    }
+
+    /** Each byte earns time, but a client cannot save up more than its allowance. */
     private void progressed(int bytes) {
         long now = System.nanoTime();
-        deadline = now + Math.min(clientTimeout, deadline - now + bytes * NANOS_PER_BYTE);
+        deadline = now + Math.min(allowance(), deadline - now + bytes * NANOS_PER_BYTE);
     }
 
     private void check() {
+        if (unfinishedWrites > 0) {
+            fillSocket();
+        }
         long now = System.nanoTime();
         boolean isLate = now - deadline >= 0;
         switch (phase) {
@@ -349,21 +415,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
                     channel.close();
                 }
             }
-            case RECEIVING -> {
-                if (isLate) {
-                    refuse(Problem.refusal(408, "the request arrived too slowly (swell.http.client-timeout)"));
-                }
-            }
+            case RECEIVING, WAITING -> checkBody(now, isLate && phase == Phase.RECEIVING);
             case CALLING -> {}
             case SENDING -> {
-                boolean hasStalled = now - lastWritten >= Connections.IN_USE_NANOS;
-                if (isLate || (hasStalled && shared.memory().isShortForResponses())) {
-                    channel.close();
+                if (isLate) {
+                    abort();
                 }
             }
             case STREAMING -> {
                 if (unfinishedWrites > 0 && isLate) {
-                    channel.close();
+                    abort();
                 } else if (exchange != null) {
                     exchange.checkStream(unfinishedWrites > 0 ? 0 : now - lastWritten);
                 }
@@ -374,6 +435,28 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
                 }
             }
         }
+    }
+
+    private void checkBody(long now, boolean isLate) {
+        try {
+            if (isLate) {
+                throw Problem.refusal(408, "the request arrived too slowly (swell.http.client-timeout)");
+            } else if (exchange != null) {
+                exchange.checkBody(now);
+            }
+        } catch (RuntimeException e) {
+            refuse(Problem.of(e));
+        }
+    }
+
+    /** The system reports a socket as writable only when a third of its buffer is free, which hides that a slow client reads. */
+    private void fillSocket() {
+        ((AbstractNioChannel.NioUnsafe) channel.unsafe()).forceFlush();
+    }
+
+    String client() {
+        InetSocketAddress address = channel.remoteAddress();
+        return address == null ? "" : address.getAddress().getHostAddress();
     }
 
     // From any thread
@@ -388,6 +471,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         }
     }
 
+    /** Goes on with a body that waits for memory. */
+    void memoryMayBeFree() {
+        execute(() -> {
+            if (phase == Phase.WAITING && !isLast) {
+                enter(Phase.RECEIVING);
+                resume();
+            }
+        });
+    }
+
     void checkSoon() {
         execute(this::check);
     }
@@ -398,16 +491,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
         return present != Phase.STREAMING && present != Phase.CLOSING;
     }
 
-    /** For how long the client has not completed a request, in nanoseconds; 0 while it waits for a response. */
+    /** For how long the connection has been idle, or how far its request is behind the lowest rate, in nanoseconds; otherwise 0. */
     long waitedForRequest(long now) {
-        Phase present = phase;
-        return present == Phase.IDLE || present == Phase.RECEIVING || present == Phase.CLOSING ? now - waitingSince : 0;
+        return switch (phase) {
+            case IDLE, CLOSING -> now - waitingSince;
+            case RECEIVING -> clientTimeout - (deadline - now);
+            default -> 0;
+        };
     }
 
     /** Makes room for another connection. A call that has begun meanwhile is still answered. */
     void evict() {
         execute(() -> {
-            if (phase == Phase.RECEIVING) {
+            if (phase == Phase.RECEIVING || phase == Phase.WAITING) {
                 refuse(Problem.refusal(408, "the request arrived too slowly for a node at swell.http.max-connections"));
             } else if (phase == Phase.IDLE || phase == Phase.CLOSING) {
                 channel.close();

@@ -1,31 +1,30 @@
 package io.swell.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.DateFormatter;
-import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.swell.JsonClient;
 import io.swell.http.openapi.OpenApi;
 import io.swell.node.health.NodeHealth;
+import io.swell.node.management.access.Visitor;
+import io.swell.service.outside.JsonStream;
+import io.swell.service.outside.OutsideCalls;
+import io.swell.service.outside.OutsideReply;
+import io.swell.shared.config.HttpSettings;
+import io.swell.shared.json.PayloadJson;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,78 +35,92 @@ final class Exchange {
      * What all requests of a server share.
      *
      * @param timeout of a call, unless its caller asks for less
+     * @param executor for work that is too much for the thread of a connection
      */
     record Shared(
+            HttpSettings settings,
             Guard guard,
             ServedDeployments deployments,
             OpenApi openApi,
             BodyMemory memory,
             HttpMeters meters,
+            Optional<AccessLogFile> log,
             NodeHealth health,
-            Duration timeout) {}
+            PayloadJson json,
+            Duration timeout,
+            Executor executor) {}
 
-    /** The header {@code Date} in one second. */
-    private record Stamp(long second, String text) {}
-
-    private static final String JSON = "application/json";
-    private static volatile Stamp stamp = new Stamp(0, "");
+    private static final String READY = "/-/ready";
 
     private final Connection connection;
     private final HttpRequest request;
     private final Shared shared;
     private final String requestId;
+    private final Responder responder;
+    private final long beganNanos = System.nanoTime();
 
-    private @Nullable Body body;
+    private String path = "";
+    private Visitor caller = Guard.ANYBODY;
+    private @Nullable IncomingCall call;
 
     /** What is done when the request is complete. */
     private Runnable answer = () -> {};
 
     private @Nullable CompletableFuture<?> awaited;
     private @Nullable StreamResponse stream;
-    private boolean isOver;
+    private boolean hasEnded;
 
     Exchange(Connection connection, HttpRequest request, Shared shared) {
         this.connection = connection;
         this.request = request;
         this.shared = shared;
         this.requestId = CallHeaders.requestId(request.headers());
+        this.responder = new Responder(connection, request, shared, requestId, this::releaseBody);
     }
 
     /** Checks all that the head of the request tells, so that a refused body is not kept. */
     void begin() {
-        answer = route(Target.path(request.uri()));
+        path = Target.path(request.uri());
+        answer = route();
         if (HttpUtil.is100ContinueExpected(request)) {
             connection.sendContinue();
         }
     }
 
-    private Runnable route(String path) {
-        if (path.equals("/-/ready")) { // for load balancers, which have no token
+    private Runnable route() {
+        if (path.equals(READY)) { // for load balancers, which have no token
             requireGet();
             return this::answerReady;
         }
-        shared.guard().checkSite(request.headers());
+        shared.guard().checkSite(request);
         if (request.method().equals(HttpMethod.OPTIONS) && request.headers().contains(HttpHeaderNames.ORIGIN)) {
             return this::answerPreflight;
         }
-        shared.guard().checkToken(request.headers());
-        if (path.equals("/openapi.json")) {
+        boolean isPage = path.equals("/") && isGet();
+        if (isPage || path.equals("/openapi.json")) {
+            caller = shared.guard().readerOf(request.headers(), isPage);
             requireGet();
-            return () ->
-                    await(shared.openApi().document(shared.deployments().all()), json -> send(head(200, JSON), json));
+            return isPage ? this::answerPage : this::answerOpenApi;
         }
+        caller = shared.guard().callerOf(request.headers());
         Target target = Target.of(path);
+        Guard.checkDeployment(caller, target);
         if (!request.method().equals(HttpMethod.POST)) {
             throw wrongMethod("POST");
         }
-        CallHeaders headers = CallHeaders.read(request.headers(), requestId, shared.timeout());
-        Body json = new Body(request, shared.memory());
-        body = json;
-        return () -> find(target, headers, json.text());
+        CallHeaders headers = CallHeaders.read(request.headers(), requestId, shared.timeout())
+                .from(caller.name(), request.headers(), shared.settings().passedHeaders());
+        IncomingCall incoming = new IncomingCall(connection, request, shared, target, headers);
+        call = incoming;
+        return () -> await(incoming.start(), reply -> replied(target, reply));
+    }
+
+    private boolean isGet() {
+        return request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
     }
 
     private void requireGet() {
-        if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+        if (!isGet()) {
             throw wrongMethod("GET");
         }
     }
@@ -117,9 +130,21 @@ final class Exchange {
                 .with(HttpHeaderNames.ALLOW, allowed);
     }
 
-    void add(ByteBuf piece) {
-        if (body != null) {
-            body.add(piece);
+    /** Reads a piece of the body; false if it must be offered again when memory is free. */
+    boolean add(ByteBuf piece, boolean isLast) {
+        return call == null || call.add(piece, isLast);
+    }
+
+    /** Called regularly until the body is complete. */
+    void checkBody(long now) {
+        if (call != null) {
+            call.checkBody(now);
+        }
+    }
+
+    private void releaseBody() {
+        if (call != null) {
+            call.release();
         }
     }
 
@@ -141,41 +166,43 @@ final class Exchange {
     private void answerReady() {
         shared.health()
                 .whyNotReady()
-                .ifPresentOrElse(why -> fail(Problem.refusal(503, why)), () -> send(head(200, JSON), "\"ready\""));
+                .ifPresentOrElse(why -> fail(Problem.refusal(503, why)), () -> sendJson("\"ready\""));
     }
 
     private void answerPreflight() {
-        HttpResponse head = head(200, JSON);
+        HttpResponse head = responder.head(200, Accepted.JSON);
         Guard.allowPreflight(request.headers(), head.headers());
-        send(head, "null");
+        responder.sendText(head, "null");
     }
 
-    private void find(Target target, CallHeaders headers, String json) {
-        JsonClient known = shared.deployments().known(target.deployment());
-        if (known != null) {
-            call(known, target, headers, json, headers.timeout());
-            return;
-        }
-        long began = System.nanoTime();
-        await(
-                shared.deployments()
-                        .find(target.deployment())
-                        .orTimeout(headers.timeout().toNanos(), NANOSECONDS),
-                client -> {
-                    long left = headers.timeout().toNanos() - (System.nanoTime() - began);
-                    call(client, target, headers, json, Duration.ofNanos(Math.max(1, left)));
-                });
+    private void answerOpenApi() {
+        await(shared.openApi().document(callable()), this::sendJson);
     }
 
-    private void call(JsonClient client, Target target, CallHeaders headers, String json, Duration timeout) {
-        CompletionStage<JsonClient.Reply> reply;
-        try {
-            reply = headers.context()
-                    .within(() -> client.call(headers.options().withTimeout(timeout), target.method(), json));
-        } catch (Exception e) {
-            throw Problem.of(e);
-        }
-        await(reply, arrived -> replied(target, arrived));
+    private void answerPage() {
+        boolean isTls =
+                shared.settings().tls().isPresent() || request.headers().contains("X-Forwarded-Proto", "https", true);
+        String url = (isTls ? "https://" : "http://") + request.headers().get(HttpHeaderNames.HOST, "localhost");
+        await(shared.openApi().page(callable(), url), html -> {
+            HttpResponse head = responder.head(200, "text/html; charset=utf-8");
+            head.headers()
+                    .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, "default-src 'none'; style-src 'unsafe-inline'");
+            responder.sendText(head, html);
+        });
+    }
+
+    /** A token shows only the deployments that it may call. */
+    private CompletionStage<SortedMap<String, OutsideCalls>> callable() {
+        Visitor reader = caller;
+        return shared.deployments().all().thenApply(all -> {
+            SortedMap<String, OutsideCalls> own = new TreeMap<>(all);
+            own.keySet().removeIf(name -> !reader.mayCall(name));
+            return own;
+        });
+    }
+
+    private void sendJson(String json) {
+        responder.sendText(responder.head(200, Accepted.JSON), json);
     }
 
     /** Goes on when the stage has completed, and cancels it if the client leaves first. */
@@ -184,13 +211,10 @@ final class Exchange {
         stage.whenCompleteAsync(
                 (value, failure) -> {
                     try {
-                        if (isOver) {
-                            if (value instanceof JsonClient.Streaming unread) {
+                        if (responder.isOver()) {
+                            if (value instanceof JsonStream unread) {
                                 unread.discard();
                             }
-                        } else if (failure instanceof TimeoutException) {
-                            fail(Problem.refusal(
-                                    504, "the controller did not tell in time whether the deployment is served"));
                         } else if (failure != null) {
                             fail(Problem.of(failure));
                         } else {
@@ -203,38 +227,26 @@ final class Exchange {
                 connection);
     }
 
-    private void replied(Target target, JsonClient.Reply reply) {
-        if (reply instanceof JsonClient.Returned returned) {
-            send(head(200, JSON), returned.json());
-        } else if (reply instanceof JsonClient.Streaming streaming) {
-            stream(streaming.elements());
-        } else if (reply instanceof JsonClient.Threw threw) {
-            fail(Problem.of(threw));
-        } else if (reply instanceof JsonClient.Refused refused) {
-            fail(Problem.refusal(400, refused.why()));
+    private void replied(Target target, OutsideReply reply) {
+        if (reply instanceof OutsideReply.Result result) {
+            responder.sendResult(result.value());
+        } else if (reply instanceof JsonStream elements) {
+            releaseBody();
+            stream = StreamResponse.start(elements, connection, responder, requestId);
+        } else if (reply instanceof OutsideReply.ExpectedException thrown) {
+            fail(Problem.of(thrown));
+        } else if (reply instanceof OutsideReply.WrongInput wrong) {
+            fail(Problem.refusal(wrong.status(), wrong.why()));
         } else {
-            fail(Problem.refusal(404, target.deployment() + ": " + ((JsonClient.UnknownMethod) reply).why()));
+            fail(Problem.refusal(404, target.deployment() + ": " + ((OutsideReply.NoSuchMethod) reply).why()));
         }
     }
 
-    private void stream(Flow.Publisher<String> elements) {
-        StreamResponse.Format format =
-                StreamResponse.Format.of(request.headers().get(HttpHeaderNames.ACCEPT, ""));
-        HttpResponse head = head(200, format.mediaType);
-        head.headers()
-                .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
-                .set("X-Accel-Buffering", "no"); // nginx would hold elements back
-        over(200);
-        stream = new StreamResponse(connection, format, requestId);
-        connection.beginStream(request, head);
-        elements.subscribe(stream);
-    }
-
-    /** Called regularly during a stream, which ends if its token is no longer valid. */
+    /** Called regularly during a stream, which ends if its token is no longer valid for it. */
     void checkStream(long silentNanos) {
-        if (stream != null) {
+        if (stream != null && call != null) {
             try {
-                shared.guard().checkToken(request.headers());
+                Guard.checkDeployment(shared.guard().callerOf(request.headers()), call.target());
                 stream.waits(silentNanos);
             } catch (Problem revoked) {
                 stream.fail(revoked);
@@ -243,18 +255,12 @@ final class Exchange {
     }
 
     void fail(Problem problem) {
-        if (!isOver) {
-            HttpResponse head = head(problem.status, Problem.MEDIA_TYPE);
-            problem.headers.forEach(head.headers()::set);
-            send(head, problem.json(requestId));
-        }
+        responder.fail(problem);
     }
 
     /** The connection has closed. */
     void abandon() {
-        if (!isOver) {
-            over(HttpMeters.CLIENT_CLOSED);
-        }
+        responder.abandon();
         if (awaited != null) {
             awaited.cancel(false);
         }
@@ -263,44 +269,24 @@ final class Exchange {
         }
     }
 
-    /** The line break at the end is for terminals. */
-    private void send(HttpResponse head, String json) {
-        byte[] bytes = (json + "\n").getBytes(UTF_8);
-        if (connection.reserve(bytes)) {
-            over(head.status().code());
-            connection.send(request, head, bytes);
-        } else {
-            fail(Problem.failure(
-                    503, "other responses take this node's memory for bodies (swell.http.max-buffered-size)"));
+    /** The response has been sent, or never will be. */
+    void ended(boolean isSent, long sentBytes) {
+        if (!hasEnded && shared.log().isPresent() && !path.equals(READY)) {
+            shared.log()
+                    .get()
+                    .add(new AccessLogFile.Entry(
+                            Instant.now(),
+                            System.nanoTime() - beganNanos,
+                            connection.client(),
+                            caller.name(),
+                            request.method().name(),
+                            path,
+                            responder.status(),
+                            call == null ? 0 : call.bodySize(),
+                            sentBytes,
+                            requestId,
+                            isSent && (stream == null || !stream.hasFailed())));
         }
-    }
-
-    private void over(int status) {
-        isOver = true;
-        shared.meters().responded(status);
-        if (body != null) {
-            body.release();
-        }
-    }
-
-    private HttpResponse head(int status, String mediaType) {
-        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
-        head.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, mediaType)
-                .set(HttpHeaderNames.DATE, date())
-                .set(CallHeaders.REQUEST_ID, requestId)
-                .set("X-Content-Type-Options", "nosniff");
-        shared.guard().share(request.headers(), head.headers());
-        return head;
-    }
-
-    private static String date() {
-        Instant now = Instant.now();
-        Stamp last = stamp;
-        if (last.second() != now.getEpochSecond()) {
-            last = new Stamp(now.getEpochSecond(), DateFormatter.format(Date.from(now)));
-            stamp = last;
-        }
-        return last.text();
+        hasEnded = true;
     }
 }

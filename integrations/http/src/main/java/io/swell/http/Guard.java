@@ -10,13 +10,19 @@ import static io.netty.handler.codec.http.HttpHeaderNames.AUTHORIZATION;
 import static io.netty.handler.codec.http.HttpHeaderNames.HOST;
 import static io.netty.handler.codec.http.HttpHeaderNames.ORIGIN;
 import static io.netty.handler.codec.http.HttpHeaderNames.WWW_AUTHENTICATE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
 import io.swell.node.management.access.TokenFile;
+import io.swell.node.management.access.Visitor;
 import io.swell.shared.config.HttpSettings;
 import io.swell.shared.config.ManagementSettings;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Checks a request's token and its headers {@code Origin} and {@code Host}. The check of {@code Origin} stops web pages of other
@@ -24,7 +30,14 @@ import java.util.Optional;
  */
 final class Guard {
 
+    /** The caller if the port needs no token. */
+    static final Visitor ANYBODY = new Visitor(Visitor.Role.CALLER, "");
+
     private static final String BEARER = "Bearer ";
+    private static final String BASIC = "Basic ";
+
+    /** The characters of RFC 3986 for a host and its port, without those that a shell would interpret. */
+    private static final Pattern HOST_NAME = Pattern.compile("[\\w.~%:\\[\\],-]{0,262}");
 
     private final Optional<TokenFile> tokens;
     private final List<String> origins;
@@ -41,8 +54,16 @@ final class Guard {
         return tokens.isPresent();
     }
 
-    /** @throws Problem if a page of a site that is not allowed has sent the request */
-    void checkSite(HttpHeaders request) {
+    /** @throws Problem if a page of a site that is not allowed has sent the request, or if it does not name one host */
+    void checkSite(HttpRequest head) {
+        HttpHeaders request = head.headers();
+        List<String> hosts = request.getAll(HOST);
+        if (hosts.isEmpty()
+                ? head.protocolVersion().isKeepAliveDefault()
+                : hosts.size() > 1 || !HOST_NAME.matcher(hosts.get(0)).matches()) {
+            throw Problem.refusal(
+                    400, "Host", "must be one name or address", hosts.isEmpty() ? null : String.join(", ", hosts));
+        }
         String origin = request.get(ORIGIN);
         if (origin != null && !origins.contains(origin)) {
             throw Problem.refusal(403, "Origin", "must be in swell.http.allowed-origins", origin);
@@ -62,19 +83,60 @@ final class Guard {
         return colon > host.lastIndexOf(']') ? host.substring(0, colon) : host;
     }
 
-    /** @throws Problem if a token is needed and the request has no valid one */
-    void checkToken(HttpHeaders request) {
+    /**
+     * The holder of the request's token.
+     *
+     * @throws Problem if a token is needed and the request has no valid one
+     */
+    Visitor callerOf(HttpHeaders request) {
         if (tokens.isEmpty()) {
-            return;
+            return ANYBODY;
         }
+        String token = credentials(request, BEARER)
+                .orElseThrow(() -> Problem.refusal(401, "a token is needed, as Authorization: Bearer TOKEN")
+                        .with(WWW_AUTHENTICATE, "Bearer"));
+        return tokens.get().find(token).orElseThrow(() -> Problem.refusal(
+                        401, "this token is not in swell.http.token-file")
+                .with(WWW_AUTHENTICATE, "Bearer error=\"invalid_token\""));
+    }
+
+    /**
+     * The same for the descriptions of the methods, which also take the token as a password, since a browser can ask for that. Calls
+     * do not: a browser would add the password to the requests of any page.
+     */
+    Visitor readerOf(HttpHeaders request, boolean asksBrowser) {
+        try {
+            return credentials(request, BASIC)
+                    .map(Guard::password)
+                    .flatMap(token -> tokens.flatMap(file -> file.find(token)))
+                    .orElseGet(() -> callerOf(request));
+        } catch (Problem noToken) {
+            throw asksBrowser ? noToken.with(WWW_AUTHENTICATE, "Basic realm=\"Your token is the password\"") : noToken;
+        }
+    }
+
+    private static Optional<String> credentials(HttpHeaders request, String scheme) {
         String given = request.get(AUTHORIZATION, "");
-        if (!given.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            throw Problem.refusal(401, "a token is needed, as Authorization: Bearer TOKEN")
-                    .with(WWW_AUTHENTICATE, "Bearer");
+        return given.regionMatches(true, 0, scheme, 0, scheme.length())
+                ? Optional.of(given.substring(scheme.length()).strip())
+                : Optional.empty();
+    }
+
+    private static String password(String credentials) {
+        try {
+            String both = new String(Base64.getDecoder().decode(credentials), UTF_8);
+            return both.substring(both.indexOf(':') + 1);
+        } catch (IllegalArgumentException e) {
+            return "";
         }
-        if (tokens.get().find(given.substring(BEARER.length()).strip()).isEmpty()) {
-            throw Problem.refusal(401, "this token is not in swell.http.token-file")
-                    .with(WWW_AUTHENTICATE, "Bearer error=\"invalid_token\"");
+    }
+
+    /** @throws Problem if the caller's token is limited to other deployments; it does not learn whether this one exists */
+    static void checkDeployment(Visitor caller, Target target) {
+        if (!caller.mayCall(target.deployment().name())) {
+            throw Problem.refusal(
+                            403, "this token may call only " + String.join(", ", new TreeSet<>(caller.deployments())))
+                    .with(WWW_AUTHENTICATE, "Bearer error=\"insufficient_scope\"");
         }
     }
 
@@ -83,7 +145,7 @@ final class Guard {
         String origin = request.get(ORIGIN);
         if (origin != null && origins.contains(origin)) {
             response.set(ACCESS_CONTROL_ALLOW_ORIGIN, origin)
-                    .set(ACCESS_CONTROL_EXPOSE_HEADERS, "X-Request-Id, Retry-After");
+                    .set(ACCESS_CONTROL_EXPOSE_HEADERS, "X-Request-Id, Retry-After, Content-Disposition");
         }
     }
 

@@ -22,6 +22,9 @@ final class HttpMeters {
             Gauge.builder("swell.http.connections", connections::count)
                     .description("Open connections of callers.")
                     .register(registry);
+            Gauge.builder("swell.http.waiting.uploads", memory::waiting)
+                    .description("Requests whose bodies wait for memory.")
+                    .register(registry);
             Gauge.builder("swell.http.buffered", memory::used)
                     .baseUnit("bytes")
                     .description("Bodies of unanswered requests and of unread responses.")

@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.swell.JsonClient;
 import io.swell.handle.RequestFailure;
+import io.swell.service.outside.BadBody;
+import io.swell.service.outside.OutsideReply;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
@@ -25,7 +26,7 @@ final class Problem extends RuntimeException {
     final int status;
     final Map<CharSequence, String> headers = new LinkedHashMap<>();
     private final boolean isRetryable;
-    private JsonClient.@Nullable Threw threw;
+    private OutsideReply.@Nullable ExpectedException threw;
 
     private Problem(int status, String detail, boolean isRetryable) {
         super(detail, null, false, false);
@@ -52,7 +53,7 @@ final class Problem extends RuntimeException {
     }
 
     /** An exception that is an answer. */
-    static Problem of(JsonClient.Threw threw) {
+    static Problem of(OutsideReply.ExpectedException threw) {
         Problem problem = failure(threw.status(), threw.message());
         problem.threw = threw;
         return problem;
@@ -65,8 +66,8 @@ final class Problem extends RuntimeException {
             return problem;
         } else if (cause instanceof RequestFailure failure) {
             return ofCall(failure);
-        } else if (cause instanceof JsonClient.ThrewInStream declared) {
-            return of(declared.threw());
+        } else if (cause instanceof BadBody bad) {
+            return refusal(bad.status(), bad.why());
         }
         Server.LOG.error("A request over HTTP failed unexpectedly", cause);
         return failure(500, "the node failed; its log has the cause");
@@ -104,9 +105,13 @@ final class Problem extends RuntimeException {
             case HandlerFailed.TRY_AGAIN -> refusal(503, failed.message());
             case HandlerFailed.REQUEST_TOO_LARGE -> refusal(413, failed.message());
             case HandlerFailed.REPLICA_STOPPED -> failure(502, failed.message());
+            case HandlerFailed.RESPONSE_UNSENDABLE -> // may quote the exception of a getter
+                failure(
+                        500,
+                        "the response of deployment " + failed.deployment()
+                                + " cannot be sent; the log of its replica's node says why");
             case HandlerFailed.REQUEST_UNSENDABLE,
                     HandlerFailed.REQUEST_UNREADABLE,
-                    HandlerFailed.RESPONSE_UNSENDABLE,
                     HandlerFailed.RESPONSE_TOO_LARGE,
                     HandlerFailed.RESPONSE_UNREADABLE -> failure(500, failed.message());
             default ->

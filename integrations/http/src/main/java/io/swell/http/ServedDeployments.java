@@ -6,12 +6,12 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import io.swell.JsonClient;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.services.HttpEndpoint;
+import io.swell.service.outside.OutsideCalls;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
@@ -49,14 +49,14 @@ final class ServedDeployments {
     private record Stop() implements HandleCommand.Local {}
 
     private final class Served {
-        final JsonClient client;
+        final OutsideCalls client;
         final ActorRef<HandleCommand> follower;
 
         /** Whether the latest routes say {@code http = true}. */
         volatile boolean isConfirmed;
 
         Served(DeploymentId id) {
-            client = node.swell().jsonClient(id.name());
+            client = node.clients().apply(id);
             follower = node.system().systemActorOf(follow(), "swell-http-" + id + "-" + ++followers, Props.empty());
             node.directory().tell(new SubscribeHandle(id, follower));
         }
@@ -83,8 +83,8 @@ final class ServedDeployments {
     private final Executor later;
     private final List<String> inOwnFile;
     private final Map<DeploymentId, Served> served = new ConcurrentHashMap<>();
-    private final Map<DeploymentId, CompletableFuture<Optional<JsonClient>>> questions = new HashMap<>();
-    private @Nullable CompletableFuture<SortedMap<String, JsonClient>> listing;
+    private final Map<DeploymentId, CompletableFuture<Optional<OutsideCalls>>> questions = new HashMap<>();
+    private @Nullable CompletableFuture<SortedMap<String, OutsideCalls>> listing;
     private long followers;
 
     /** Begins with those of this node's file, so that their first call need not wait for the controller. */
@@ -102,18 +102,18 @@ final class ServedDeployments {
 
     /** The client if it is known without a question; otherwise null. */
     @Nullable
-    JsonClient known(DeploymentId id) {
+    OutsideCalls known(DeploymentId id) {
         Served found = served.get(id);
         return found != null && found.isConfirmed ? found.client : null;
     }
 
     /** The client; fails with a {@link Problem} if the deployment is not served, or the controller does not answer. */
-    CompletableFuture<JsonClient> find(DeploymentId id) {
+    CompletableFuture<OutsideCalls> find(DeploymentId id) {
         return ask(id).thenApply(client -> client.orElseThrow(() -> Problem.refusal(404, whyNot(id.name()))));
     }
 
     /** All of the cluster, by name. */
-    synchronized CompletionStage<SortedMap<String, JsonClient>> all() {
+    synchronized CompletionStage<SortedMap<String, OutsideCalls>> all() {
         if (listing == null || listing.isDone()) {
             listing = orUnavailable(controller.status(0))
                     .thenCompose(status -> clientsOf(status.deployments().stream()
@@ -124,8 +124,8 @@ final class ServedDeployments {
     }
 
     /** Asks for one after the other. */
-    private CompletionStage<SortedMap<String, JsonClient>> clientsOf(List<DeploymentId> ids) {
-        CompletionStage<SortedMap<String, JsonClient>> all = CompletableFuture.completedFuture(new TreeMap<>());
+    private CompletionStage<SortedMap<String, OutsideCalls>> clientsOf(List<DeploymentId> ids) {
+        CompletionStage<SortedMap<String, OutsideCalls>> all = CompletableFuture.completedFuture(new TreeMap<>());
         for (DeploymentId id : ids) {
             all = all.thenCompose(found -> askController(id).thenApply(client -> {
                 client.ifPresent(it -> found.put(id.name(), it));
@@ -135,8 +135,8 @@ final class ServedDeployments {
         return all;
     }
 
-    private synchronized CompletableFuture<Optional<JsonClient>> ask(DeploymentId id) {
-        CompletableFuture<Optional<JsonClient>> question = questions.get(id);
+    private synchronized CompletableFuture<Optional<OutsideCalls>> ask(DeploymentId id) {
+        CompletableFuture<Optional<OutsideCalls>> question = questions.get(id);
         if (question == null) {
             if (questions.size() >= MOST_QUESTIONS) {
                 return CompletableFuture.failedFuture(
@@ -153,8 +153,8 @@ final class ServedDeployments {
         questions.remove(id);
     }
 
-    private CompletableFuture<Optional<JsonClient>> askController(DeploymentId id) {
-        JsonClient known = known(id);
+    private CompletableFuture<Optional<OutsideCalls>> askController(DeploymentId id) {
+        OutsideCalls known = known(id);
         return known != null
                 ? CompletableFuture.completedFuture(Optional.of(known))
                 : orUnavailable(controller.configuration(id)).thenApply(configuration -> update(id, configuration));
@@ -167,7 +167,7 @@ final class ServedDeployments {
         });
     }
 
-    private synchronized Optional<JsonClient> update(DeploymentId id, Optional<DeploymentConfig> configuration) {
+    private synchronized Optional<OutsideCalls> update(DeploymentId id, Optional<DeploymentConfig> configuration) {
         if (configuration.filter(it -> it.routing().http()).isPresent()) {
             return Optional.of(served.computeIfAbsent(id, Served::new).client);
         }

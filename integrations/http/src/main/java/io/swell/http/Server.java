@@ -21,6 +21,7 @@ import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.HttpSettings;
 import io.swell.shared.config.ManagementSettings;
+import io.swell.shared.json.PayloadJson;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -69,17 +70,23 @@ final class Server implements HttpEndpoint {
         Connections connections = new Connections(settings, heap);
         BodyMemory memory = new BodyMemory(settings, heap);
         Guard guard = new Guard(settings);
+        Optional<AccessLogFile> log = settings.accessLog().map(AccessLogFile::new);
         Exchange.Shared shared = new Exchange.Shared(
+                settings,
                 guard,
                 new ServedDeployments(node),
-                new OpenApi(guard.asksForTokens(), system.executionContext()),
+                new OpenApi(guard.asksForTokens(), settings.passedHeaders(), system.executionContext()),
                 memory,
                 new HttpMeters(NodeMetrics.get(system), connections, memory),
+                log,
                 NodeHealth.get(system),
-                node.settings().handle().requestTimeout());
+                PayloadJson.get(system),
+                node.settings().handle().requestTimeout(),
+                system.executionContext());
         Optional<Certificate> certificate = settings.tls().map(Certificate::new);
         EventLoopGroup threads =
                 new NioEventLoopGroup(THREADS, new DefaultThreadFactory(system.name() + "-swell-http", true));
+        threads.terminationFuture().addListener(ended -> log.ifPresent(AccessLogFile::close));
         ChannelFuture bound = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)

@@ -15,6 +15,7 @@ public final class ServerProvider implements HttpEndpoint.Provider {
     public void check(HttpSettings settings) {
         var unused = new Guard(settings);
         settings.tls().ifPresent(Certificate::new);
+        settings.accessLog().ifPresent(AccessLogFile::check);
         String host = settings.host();
         if (new InetSocketAddress(host, 0).isUnresolved() || ClusterPort.isRefused(host, 0)) {
             throw invalid("host", "must be an address of this machine", host);

@@ -4,9 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.swell.service.outside.JsonStream;
+import io.swell.service.outside.OutsideReply;
+import io.swell.shared.input.LogText;
+import io.swell.shared.protocol.service.SplitJson;
+import io.swell.value.Blob;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
@@ -15,32 +22,21 @@ import org.jspecify.annotations.Nullable;
  * Its state belongs to the connection's thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which cancels the stream
-final class StreamResponse implements Flow.Subscriber<String> {
+final class StreamResponse implements Flow.Subscriber<SplitJson> {
 
-    enum Format {
+    private enum Format {
         /** Server-sent events. */
-        EVENTS("text/event-stream", "data: ", "\n\n"),
-        LINES("application/x-ndjson", "", "\n");
-
-        final String mediaType;
-        private final String before;
-        private final String after;
-
-        Format(String mediaType, String before, String after) {
-            this.mediaType = mediaType;
-            this.before = before;
-            this.after = after;
-        }
-
-        /** The one that is named first: generated clients accept all that the OpenAPI document lists. */
-        static Format of(String accept) {
-            String beforeLines = accept.toLowerCase(Locale.ROOT).split(LINES.mediaType, 2)[0];
-            return beforeLines.contains(EVENTS.mediaType) ? EVENTS : LINES;
-        }
+        EVENTS,
+        LINES,
+        /** The pieces of a file. Its head waits for the first one, which has the media type. */
+        FILE
     }
 
+    private static final String EVENTS_TYPE = "text/event-stream";
+    private static final String LINES_TYPE = "application/x-ndjson";
+
     /** Elements are requested so that about this much is under way, judging by the size of the last ones. */
-    private static final int WINDOW_CHARS = 32 * 1_024;
+    private static final int WINDOW_BYTES = 32 * 1_024;
 
     private static final int MOST_UNDER_WAY = 64;
 
@@ -48,21 +44,45 @@ final class StreamResponse implements Flow.Subscriber<String> {
     private static final long HEARTBEAT_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final Connection connection;
+    private final Responder responder;
     private final Format format;
     private final String requestId;
-    private StringBuilder unwritten = new StringBuilder();
-    private int unwrittenElements;
+    private List<byte[]> unwritten = new ArrayList<>();
+    private @Nullable Gzip gzip;
+    private String fileName = "";
 
     /** Elements that are requested, and not yet in the socket. */
     private int underWay;
 
     private Flow.@Nullable Subscription subscription;
     private boolean isOver;
+    private boolean hasFailed;
 
-    StreamResponse(Connection connection, Format format, String requestId) {
+    private StreamResponse(Connection connection, Responder responder, Format format, String requestId) {
         this.connection = connection;
+        this.responder = responder;
         this.format = format;
         this.requestId = requestId;
+    }
+
+    static StreamResponse start(JsonStream elements, Connection connection, Responder responder, String requestId) {
+        Accepted accepted = responder.accepted();
+        Format format =
+                accepted.takesAsFile(elements.kind(), Blob.ANY_TYPE, List.of(LINES_TYPE, EVENTS_TYPE, Accepted.JSON))
+                        ? Format.FILE
+                        : accepted.prefers(EVENTS_TYPE, LINES_TYPE) ? Format.EVENTS : Format.LINES;
+        StreamResponse response = new StreamResponse(connection, responder, format, requestId);
+        if (format != Format.FILE) {
+            response.begin(responder.head(200, format == Format.EVENTS ? EVENTS_TYPE : LINES_TYPE));
+        }
+        elements.read(element -> element, thrown -> Problem.of(OutsideReply.ExpectedException.in(thrown)))
+                .subscribe(response);
+        return response;
+    }
+
+    private void begin(HttpResponse head) {
+        gzip = responder.markCompressed(head) ? new Gzip() : null;
+        responder.beginStream(head);
     }
 
     @Override
@@ -78,22 +98,41 @@ final class StreamResponse implements Flow.Subscriber<String> {
     }
 
     @Override
-    public void onNext(String element) {
+    public void onNext(SplitJson element) {
         connection.execute(() -> {
-            unwritten.append(format.before).append(element).append(format.after);
-            if (unwrittenElements++ == 0) {
+            if (isOver) {
+                return;
+            } else if (!responder.isOver()) {
+                fileName = element.fileName();
+                begin(responder.headOfFile(element.mediaType(), fileName));
+            } else if (format == Format.FILE
+                    && !element.fileName().isEmpty()
+                    && !element.fileName().equals(fileName)) {
+                fail(Problem.failure(500, "the stream has several files; ask for " + LINES_TYPE));
+                return;
+            }
+            unwritten.add(bytesOf(element));
+            if (unwritten.size() == 1) {
                 connection.execute(this::writeElements);
             }
         });
     }
 
+    private byte[] bytesOf(SplitJson element) {
+        return switch (format) {
+            case EVENTS -> ("data: " + element.json() + "\n\n").getBytes(UTF_8);
+            case LINES -> (element.json() + "\n").getBytes(UTF_8);
+            case FILE -> element.bytes();
+        };
+    }
+
     private void writeElements() {
-        int elements = unwrittenElements;
-        int chars = unwritten.length();
+        int elements = unwritten.size();
         if (elements > 0 && !isOver) {
-            write("").addListener(written -> {
+            int average = 1 + unwritten.stream().mapToInt(bytes -> bytes.length).sum() / elements;
+            write("", false).addListener(written -> {
                 underWay -= elements;
-                fillWindow(Math.max(1, Math.min(MOST_UNDER_WAY, WINDOW_CHARS / (chars / elements))));
+                fillWindow(Math.max(1, Math.min(MOST_UNDER_WAY, WINDOW_BYTES / average)));
             });
         }
     }
@@ -107,16 +146,24 @@ final class StreamResponse implements Flow.Subscriber<String> {
     }
 
     /** Writes the elements that have arrived, and then the text. */
-    private ChannelFuture write(String text) {
-        byte[] bytes = unwritten.append(text).toString().getBytes(UTF_8);
-        unwritten = new StringBuilder();
-        unwrittenElements = 0;
-        return connection.write(Unpooled.wrappedBuffer(bytes));
+    private ChannelFuture write(String text, boolean isLast) {
+        List<byte[]> pieces = unwritten;
+        unwritten = new ArrayList<>();
+        pieces.add(text.getBytes(UTF_8));
+        return connection.write(
+                gzip == null
+                        ? Unpooled.wrappedBuffer(pieces.toArray(byte[][]::new))
+                        : Unpooled.wrappedBuffer(gzip.add(pieces, isLast)));
     }
 
     @Override
     public void onComplete() {
-        connection.execute(() -> end(format == Format.EVENTS ? "event: end\ndata: null\n\n" : "", true));
+        connection.execute(() -> {
+            if (!responder.isOver()) {
+                begin(responder.headOfFile(Blob.ANY_TYPE, ""));
+            }
+            end(format == Format.EVENTS ? "event: end\ndata: null\n\n" : "", true);
+        });
     }
 
     @Override
@@ -124,22 +171,45 @@ final class StreamResponse implements Flow.Subscriber<String> {
         connection.execute(() -> fail(Problem.of(failure)));
     }
 
-    /** A reader of lines could take the problem for an element, so its response also stays incomplete. */
+    /** Only events can say that they have failed. Any other response stays incomplete, so that no reader takes it for whole. */
     void fail(Problem problem) {
-        if (!isOver && subscription != null) {
+        if (isOver) {
+            return;
+        } else if (subscription != null) {
             subscription.cancel();
         }
-        if (format == Format.EVENTS) {
-            end("event: error\ndata: " + problem.json(requestId) + "\n\n", true);
-        } else {
-            end("{\"error\":" + problem.json(requestId) + "}\n", false);
+        if (!responder.isOver()) {
+            isOver = true;
+            responder.fail(problem);
+            return;
         }
+        hasFailed = true;
+        switch (format) {
+            case EVENTS -> end("event: error\ndata: " + problem.json(requestId) + "\n\n", true);
+            case LINES -> end("{\"error\":" + problem.json(requestId) + "}\n", false);
+            case FILE -> {
+                Server.LOG.info(
+                        "A download was cut off requestId={} cause={}",
+                        requestId,
+                        LogText.quoted(problem.json(requestId)));
+                end("", false);
+            }
+        }
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     private void end(String text, boolean isComplete) {
         if (!isOver) {
             isOver = true;
-            write(text).addListener(written -> {
+            ChannelFuture last = write(text, isComplete);
+            if (!isComplete) {
+                releaseGzip();
+            }
+            gzip = null;
+            last.addListener(written -> {
                 if (isComplete) {
                     connection.end(LastHttpContent.EMPTY_LAST_CONTENT);
                 } else {
@@ -149,10 +219,17 @@ final class StreamResponse implements Flow.Subscriber<String> {
         }
     }
 
+    private void releaseGzip() {
+        if (gzip != null) {
+            gzip.abandon();
+            gzip = null;
+        }
+    }
+
     /** Nothing was written for this long. Readers of events skip comments; not all readers of lines would skip an empty one. */
     void waits(long nanos) {
-        if (format == Format.EVENTS && nanos >= HEARTBEAT_NANOS && unwrittenElements == 0 && !isOver) {
-            write(":\n\n");
+        if (format == Format.EVENTS && nanos >= HEARTBEAT_NANOS && unwritten.isEmpty() && !isOver) {
+            write(":\n\n", false);
         }
     }
 
@@ -162,5 +239,6 @@ final class StreamResponse implements Flow.Subscriber<String> {
             subscription.cancel();
         }
         isOver = true;
+        releaseGzip();
     }
 }

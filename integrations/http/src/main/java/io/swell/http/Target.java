@@ -1,7 +1,11 @@
 package io.swell.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.swell.shared.id.DeploymentId;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What a path calls.
@@ -19,6 +23,15 @@ record Target(DeploymentId deployment, String method) {
             return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         } catch (IllegalArgumentException e) {
             throw Problem.refusal(400, "the path", "must have two hexadecimal digits after each %", uri);
+        }
+    }
+
+    /** The decoded parameters of the query. */
+    static Map<String, List<String>> parameters(String uri) {
+        try {
+            return new QueryStringDecoder(uri, UTF_8, true, Connection.LONGEST_LINE, true).parameters();
+        } catch (IllegalArgumentException e) {
+            throw Problem.refusal(400, "the query", "must have two hexadecimal digits after each %", uri);
         }
     }
 

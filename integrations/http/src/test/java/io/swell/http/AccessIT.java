@@ -2,6 +2,7 @@ package io.swell.http;
 
 import static com.acme.Shop.Local.probe;
 import static io.swell.http.Client.head;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -60,6 +62,28 @@ class AccessIT {
                                 .status())
                         .isEqualTo(401);
             }
+        }
+    }
+
+    @Test
+    void aTokenForOneDeploymentCallsAndSeesNoOther() throws Exception {
+        String bearer = "Authorization: Bearer " + CALLER;
+        String basic = "Authorization: Basic " + Base64.getEncoder().encodeToString((":" + CALLER).getBytes(UTF_8));
+        try (TestNode node = TestNode.start("swell.deployments.other.http = true, swell.http.token-file = \""
+                + tokens("caller web " + CALLER + " shop") + "\"")) {
+            node.post("/shop/echo", "\"a\"", bearer).result();
+            node.post("/other/echo", "\"a\"", bearer).isProblem(403, "only shop");
+            node.post("/othor/echo", "\"a\"", bearer).isProblem(403, "only shop");
+            assertThat(node.ask(head("GET", "/openapi.json", bearer)).body())
+                    .contains("/shop/echo")
+                    .doesNotContain("/other/");
+
+            assertThat(node.ask(head("GET", "/")).isProblem(401).header("WWW-Authenticate"))
+                    .startsWith("Basic");
+            assertThat(node.ask(head("GET", "/", basic)).body())
+                    .contains("/shop/echo", "Bearer $TOKEN")
+                    .doesNotContain("/other/", CALLER);
+            node.post("/shop/echo", "\"a\"", basic).isProblem(401, "Bearer");
         }
     }
 

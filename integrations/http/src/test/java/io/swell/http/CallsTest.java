@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
@@ -16,6 +17,7 @@ import io.swell.http.Client.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.SocketException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -176,8 +178,7 @@ class CallsTest {
         assertThat(node.ask(head("GET", "/shop/echo")).isProblem(405, "POST").header("Allow"))
                 .isEqualTo("POST");
         node.post("/" + "a".repeat(5_000), "").isProblem(414, "4096");
-        node.post("/shop/echo", "", "Content-Type: multipart/form-data; boundary=x")
-                .isProblem(415, "application/json");
+        node.post("/shop/echo", "", "Content-Type: image/png").isProblem(415, "application/json");
         node.post("/shop/echo", "", "Content-Encoding: br").isProblem(415, "gzip");
         node.post("/shop/echo", "", "Cookie: " + "a".repeat(20_000)).isProblem(431, "16384");
     }
@@ -338,6 +339,27 @@ class CallsTest {
                     .isEqualTo("\"0\"\n");
             client.post("/shop/count", "[\"none\", -1, 0, false]", EVENTS).isProblem(422, "no numbers left");
         }
+    }
+
+    @Test
+    void readsHostAndAcceptAsTheStandardSays() throws IOException {
+        node.ask("POST /shop/seen HTTP/1.1\r\n\r\n").isProblem(400, "Host");
+        node.post("/shop/seen", "", "Host: localhost", "Host: shop.example").isProblem(400, "Host");
+        node.post("/shop/seen", "", "Host: a'b").isProblem(400, "Host");
+
+        String count = "[\"accept\", 0, 0, false]";
+        assertThat(node.post("/shop/count", count, EVENTS + ";q=0, */*").header("Content-Type"))
+                .isEqualTo("application/x-ndjson");
+        assertThat(node.post("/shop/count", count, "Accept: application/problem+json", EVENTS)
+                        .header("Content-Type"))
+                .isEqualTo("text/event-stream");
+    }
+
+    @Test
+    void aFailedStreamResetsAConnectionOfHttp10() {
+        String request = request("/shop/count", "[\"failed-old\", 1, 0, true]").replace("HTTP/1.1", "HTTP/1.0");
+
+        assertThatThrownBy(() -> node.ask(request)).isInstanceOf(SocketException.class);
     }
 
     @Test

@@ -59,7 +59,7 @@ final class Client implements AutoCloseable {
 
     Client(URI server) throws IOException {
         socket.setReceiveBufferSize(64 * 1_024);
-        socket.setSoTimeout(45_000);
+        socket.setSoTimeout(90_000);
         socket.connect(new InetSocketAddress(server.getHost(), server.getPort()));
         in = new BufferedInputStream(socket.getInputStream());
     }

@@ -8,8 +8,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 class LimitsIT {
@@ -52,7 +56,7 @@ class LimitsIT {
                 announcing.send(" ".repeat(699_999));
                 eventually(() -> node.gauge("buffered") == 699_999);
 
-                assertThat(node.post("/shop/length", large)
+                assertThat(node.post("/shop/length", large, "Swell-Timeout: 100ms")
                                 .isProblem(503, "max-buffered-size")
                                 .header("Retry-After"))
                         .isEqualTo("1");
@@ -64,6 +68,56 @@ class LimitsIT {
             assertThat(node.post("/shop/text", "5000000").result().asText().length())
                     .isEqualTo(5_000_000);
             node.post("/shop/length", " ".repeat(800_000)).isProblem(413, "786432", "max-buffered-size");
+        }
+    }
+
+    @Test
+    void uploadsWithoutMemoryWaitAndScaleTheirDeployment() throws Exception {
+        String name = "x".repeat(12_000);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (TestNode node = TestNode.start(
+                """
+                swell.http.max-buffered-size = 1MiB
+                swell.handle.request-timeout = 3m
+                swell.deployments.shop.autoscaling {
+                  min-replicas = 1, max-replicas = 2, target-ongoing-requests = 4, look-back-period = 2s, upscale-delay = 1s
+                }
+                """)) {
+            List<Future<Client.Response>> uploads = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                uploads.add(threads.submit(() -> node.post("/shop/hold", '"' + name + '"' + " ".repeat(500_000))));
+            }
+            eventually(() -> node.gauge("waiting.uploads") == 9);
+
+            eventually(() -> node.swell()
+                            .status(Duration.ofSeconds(30))
+                            .toCompletableFuture()
+                            .get()
+                            .deployments()
+                            .get(0)
+                            .running()
+                    == 2);
+            probe(name).answer.complete("served");
+
+            for (Future<Client.Response> upload : uploads) {
+                assertThat(upload.get(45, SECONDS).result().asText()).isEqualTo("served");
+            }
+            eventually(() -> node.gauge("buffered") == 0 && node.gauge("waiting.uploads") == 0);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void aReaderKeepsItsResponseWhileOthersTakeMuchMemory() throws Exception {
+        try (TestNode node = TestNode.start("swell.http { max-buffered-size = 2MiB, idle-timeout = 2s }");
+                Client slow = node.connect().send(request("/shop/text", "5000000", "Connection: close"))) {
+            assertThat(slow.readHead().status()).isEqualTo(200);
+            try (Client clock = node.connect().send(request("/shop/echo", "\"a\""))) {
+                clock.rest(); // lasts as long as the idle timeout
+            }
+
+            assertThat(slow.rest().length()).isEqualTo(5_000_003);
         }
     }
 

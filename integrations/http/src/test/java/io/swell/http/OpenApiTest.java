@@ -211,8 +211,12 @@ class OpenApiTest {
                 .path(mediaType);
     }
 
-    /** Also for a field that the schema does not name, which the document allows for later versions. */
     private static List<String> errors(JsonNode schema, String json) throws IOException {
+        return errors(document, schema, json);
+    }
+
+    /** Also for a field that the schema does not name, which the document allows for later versions. */
+    static List<String> errors(JsonNode document, JsonNode schema, String json) throws IOException {
         assertThat(schema).isNotEmpty();
         ObjectNode whole = schema.deepCopy();
         whole.putObject("components")

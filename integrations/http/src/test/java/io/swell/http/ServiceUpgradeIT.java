@@ -61,6 +61,14 @@ class ServiceUpgradeIT {
 
         Source<Integer, NotUsed> count(int to);
 
+        default byte[] copy(byte[] content) {
+            return content;
+        }
+
+        default Source<byte[], NotUsed> twice(byte[] content) {
+            return Source.from(List.of(content, content));
+        }
+
         /** Fails after its first element. */
         Source<Receipt, NotUsed> receipts(Order order);
 
@@ -186,6 +194,10 @@ class ServiceUpgradeIT {
             assertValuesArrive(caller, "none");
         }
 
+        HttpResponse<String> tooEarly = upload(callers.get(1));
+        assertThat(tooEarly.statusCode()).as(tooEarly.body()).isEqualTo(415);
+        assertThat(tooEarly.body()).contains("upgrade them");
+
         ForkedJvm newHost = start("new-host", "controller, handle, replica", present);
         callInAllWays(newHost);
         oldHost.terminate();
@@ -200,6 +212,7 @@ class ServiceUpgradeIT {
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("new-host");
         }
+        assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
         assertValuesArrive(callers.get(0), "none");
         assertValuesArrive(callers.get(1), "acme");
         for (ForkedJvm node : nodes) {
@@ -230,14 +243,28 @@ class ServiceUpgradeIT {
         HttpResponse<String> soldOut = post(caller, "buy", order.replace("2,1", ""));
         assertThat(soldOut.statusCode()).as(soldOut.body()).isEqualTo(422);
         assertThat(soldOut.body()).contains("no tea");
+        String base64 = '"' + "QUJD".repeat(1_000) + '"';
+        assertThat(post(caller, "copy", base64).body().strip()).isEqualTo(base64);
+        assertThat(post(caller, "twice", base64).body().lines()).containsExactly(base64, base64);
+        assertThat(post(caller, "sell", "1").statusCode()).isEqualTo(404);
+        assertThat(post(caller, "buy", "{tea").body()).contains("\"status\":400", "not JSON");
         return java.substring(java.lastIndexOf(' ') + 1);
     }
 
+    private HttpResponse<String> upload(ForkedJvm node) throws Exception {
+        return post(node, "copy", "raw", "application/octet-stream");
+    }
+
     private HttpResponse<String> post(ForkedJvm node, String method, String json) throws Exception {
+        return post(node, method, json, "text/plain");
+    }
+
+    private HttpResponse<String> post(ForkedJvm node, String method, String json, String type) throws Exception {
         URI url = URI.create(
                 node.awaitLine("the URL", LONG, line -> line.startsWith("url=")).substring(4));
         return http.send(
                 HttpRequest.newBuilder(url.resolve("/shop/" + method))
+                        .headers("Content-Type", type, "Accept", type.equals("text/plain") ? "*/*" : type)
                         .POST(BodyPublishers.ofString(json))
                         .timeout(LONG)
                         .build(),

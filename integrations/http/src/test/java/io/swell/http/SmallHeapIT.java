@@ -29,12 +29,15 @@ class SmallHeapIT {
     /** Just below the largest body that this heap allows. */
     private static final int LARGE = 4_000_000;
 
+    private static final String FORM = "Content-Type: multipart/form-data; boundary=b";
+
     static final class Main {
         private Main() {}
 
         public static void main(String[] arguments) {
-            System.out.println(
-                    "url=" + TestNode.start("swell.http.client-timeout = 5s").url());
+            System.out.println("url="
+                    + TestNode.start("swell.http.client-timeout = 5s, swell.handle.request-timeout = 2m")
+                            .url());
         }
     }
 
@@ -58,6 +61,12 @@ class SmallHeapIT {
                 bad.add(() -> problem(url, "/shop/count", "[[" + "[],".repeat(LARGE / 3) + "[]], 1, 1, true]", 400));
                 bad.add(() -> problem(url, "/shop/text", "1".repeat(LARGE), 400));
                 bad.add(() -> problem(url, "/shop/echo", " ".repeat(30_000_000), 413));
+                bad.add(() -> problem(url, "/shop/echo", part("a.png", "").repeat(LARGE / 100) + "--b--", 413, FORM));
+                bad.add(() -> problem(url, "/shop/echo", part("a.png", "x".repeat(LARGE)), 400, FORM));
+                bad.add(() -> problem(url, "/shop/echo", "--b\r\n" + "x".repeat(LARGE) + "\r\n--b--", 400, FORM));
+                bad.add(() -> problem(url, "/shop/echo", part("../a.png", "x") + "--b--", 400, FORM));
+                bad.add(() -> problem(url, "/shop/echo", part("a\r\nb.png", "x") + "--b--", 400, FORM));
+                bad.add(() -> endlessPart(url));
             }
             bad.add(() -> tooSlow(url));
             bad.add(() -> unread(url));
@@ -84,9 +93,26 @@ class SmallHeapIT {
         return calls;
     }
 
+    private static String part(String fileName, String content) {
+        return "--b\r\nContent-Disposition: form-data; name=text; filename=\"" + fileName + "\"\r\n\r\n" + content
+                + "\r\n";
+    }
+
+    private static int endlessPart(URI url) throws IOException {
+        try (Client client = new Client(url)) {
+            String part = part("a.png", "");
+            client.send(Client.head("POST", "/shop/echo", FORM, "Transfer-Encoding: chunked"))
+                    .send(Integer.toHexString(part.length()) + "\r\n" + part + "\r\n");
+            for (int i = 0; i < 100; i++) {
+                client.send("10000\r\n" + "x".repeat(0x10000) + "\r\n");
+            }
+            return client.read().isProblem(413, "at most").status();
+        }
+    }
+
     /** Sends it again for as long as the other bodies take the memory. */
-    private static int problem(URI url, String path, String body, int status) {
-        byte[] bytes = request(path, body).getBytes(UTF_8);
+    private static int problem(URI url, String path, String body, int status, String... headers) {
+        byte[] bytes = request(path, body, headers).getBytes(UTF_8);
         await().atMost(LONG)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)

@@ -1,13 +1,17 @@
-// The form that calls a deployment with JSON.
+// The form that calls a deployment with JSON, and shows the response or the elements of a stream.
 import { h, say } from "./dom.js";
 import { duration } from "./format.js";
-import { post } from "./live.js";
+import { postCall } from "./live.js";
 
 const TIMEOUTS = { default: "", "5 seconds": "5s", "5 minutes": "5m", "30 minutes": "30m" };
+
+/** Characters of a response that are shown: the first ones, or the latest ones of a stream. */
+const MOST_SHOWN = 100_000;
 
 /** @param {string} name */
 export function callForm(name) {
   let running = new AbortController();
+  const method = h("input", { spellcheck: "false", autocapitalize: "off", placeholder: "only for a service" });
   const request = h("textarea", { rows: 7, required: true, spellcheck: "false", autocapitalize: "off", onkeydown: sendOnControlEnter });
   const timeout = h("select", {}, ...Object.entries(TIMEOUTS).map(([label, value]) => h("option", { value }, label)));
   const state = h("p", { class: "soft", role: "status" });
@@ -19,6 +23,7 @@ export function callForm(name) {
     "form",
     { onsubmit: send },
     h("h2", {}, "Call " + name),
+    h("label", {}, "Method", method),
     h("label", {}, "Request, as JSON", request),
     h(
       "div",
@@ -81,9 +86,20 @@ export function callForm(name) {
     say(response, "");
     say(problem, "");
     try {
-      const url = `/deployments/${encodeURIComponent(name)}/${route}` + (timeout.value && "?timeout=" + timeout.value);
-      const answer = await post(url, body, { signal: running.signal, reviver: keepDigits });
-      say(response, indented(answer.response));
+      const query = new URLSearchParams(Object.entries({ method: method.value.trim(), timeout: timeout.value }).filter(([, it]) => it));
+      const url = `/deployments/${encodeURIComponent(name)}/${route}?${query}`;
+      let answer = { response: null };
+      let elements = "";
+      for await (const line of postCall(url, body, { signal: running.signal, reviver: keepDigits })) {
+        if ("element" in line) {
+          elements = (elements + JSON.stringify(line.element) + "\n").slice(-MOST_SHOWN);
+          say(response, elements);
+        } else {
+          answer = line;
+          const text = indented(line.response);
+          say(response, text.length > MOST_SHOWN ? text.slice(0, MOST_SHOWN) + " …" : text);
+        }
+      }
       return answer;
     } catch (error) {
       say(state, "");

@@ -114,6 +114,41 @@ export async function post(url, body, { signal, reviver } = {}) {
 }
 
 /**
+ * Posts a call, and yields the lines of its answer as they arrive: the response, or the elements of a stream.
+ *
+ * @param {string} url
+ * @param {string} body
+ * @param {{ signal: AbortSignal, reviver: Reviver }} options
+ */
+export async function* postCall(url, body, { signal, reviver }) {
+  const headers = { "X-Swell-Page": "1", Accept: "application/x-ndjson" };
+  const response = await fetch(url, { method: "POST", headers, body, signal });
+  if (!response.body || !response.headers.get("Content-Type")?.includes("ndjson")) {
+    yield await read(response, reviver);
+    return;
+  }
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    const lines = (rest + piece.value).split("\n");
+    rest = lines.pop() ?? "";
+    for (const answer of lines.map((line) => JSON.parse(line, reviver))) {
+      if (answer.error) {
+        throw new Error(answer.error);
+      }
+      if (answer.end) {
+        return;
+      }
+      yield answer;
+      if ("response" in answer) {
+        return;
+      }
+    }
+  }
+  throw new Error("The answer broke off.");
+}
+
+/**
  * @param {Response} response
  * @param {Reviver} [reviver]
  */

@@ -3,6 +3,7 @@ package io.swell.replica.factory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.streams.StreamTypes;
+import io.swell.shared.json.JsonParameters;
 import io.swell.shared.json.JsonSchemas;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.payload.GenericTypes;
@@ -38,7 +39,14 @@ public record HandlerTypes(Type request, Type response) {
     public JsonDescription describe(PayloadJson json) {
         JsonSchemas schemas = json.schemas();
         var handler = new JsonDescription.Method(
-                "", schemas.of(request), true, schemas.of(result()), isStream(), false, List.of());
+                "",
+                schemas.of(request),
+                true,
+                schemas.of(result()),
+                isStream(),
+                false,
+                List.of(),
+                JsonParameters.ofHandler(json, request).forms(result(), schemas));
         return new JsonDescription(List.of(handler), schemas.definitions());
     }
 

@@ -1,19 +1,19 @@
 package io.swell.replica.running;
 
 import akka.actor.typed.ActorSystem;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.factory.HandlerTypes;
 import io.swell.replica.streams.StreamTypes;
-import io.swell.shared.input.BadInput;
+import io.swell.shared.json.JsonParameters;
+import io.swell.shared.json.JsonResults;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.timer.SameThread;
-import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,8 +27,10 @@ final class JsonCalls {
     private final ActorSystem<?> system;
     private final Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf;
 
+    private record Typed(HandlerTypes types, JsonParameters parameters, JsonResults results) {}
+
     /** Found once, since it takes reflection. */
-    private volatile @Nullable HandlerTypes known;
+    private volatile @Nullable Typed known;
 
     JsonCalls(ActorSystem<?> system, Function<RequestHandler<?, ?>, Optional<HandlerTypes>> typesOf) {
         this.system = system;
@@ -43,57 +45,54 @@ final class JsonCalls {
     @Nullable
     CompletionStage<?> answer(JsonCall call, RequestHandler<Object, Object> handler, RequestContext context)
             throws Exception {
-        HandlerTypes types = typesOf(handler);
-        if (types == null) {
+        Typed typed = typesOf(handler);
+        if (typed == null) {
             // No guess: a request of the wrong class would end a handler's actor, and the replica with it.
             return refuse(
                     "the handler does not declare the type of its requests; write it as a class that implements"
                             + " RequestHandler<MyRequest, MyResponse>, or declare that as the result of create in a factory class");
         }
-        PayloadJson json = PayloadJson.get(system);
         if (call.equals(JsonCall.DESCRIPTION)) {
-            return CompletableFuture.completedFuture(types.describe(json).asReply());
+            return CompletableFuture.completedFuture(
+                    typed.types().describe(PayloadJson.get(system)).asReply());
         } else if (call.equals(JsonCall.EXAMPLES)) {
-            ObjectNode examples = JsonNodeFactory.instance.objectNode();
-            examples.set("request", json.example(types.request()));
-            examples.set("response", json.example(types.result()));
-            return CompletableFuture.completedFuture(new JsonCall.Reply(examples.toString(), ""));
-        }
-        if (types.isStream() && !call.readsStreams()) {
+            return CompletableFuture.completedFuture(typed.results().examples(typed.parameters()));
+        } else if (typed.types().isStream() && !call.readsStreams()) {
             return refuse("the handler answers with a stream, " + JsonCall.NO_STREAMS);
         }
-        Object request;
-        try {
-            request = (call.isStrict() ? json.strict() : json).read(call.request(), types.request());
-        } catch (BadInput e) {
-            return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
+        JsonParameters.Read read = typed.parameters().read(call, null);
+        if (read.refusal() != null) {
+            return CompletableFuture.completedFuture(read.refusal());
         }
-        CompletionStage<Object> answer = InterceptedRequest.handle(handler, request, context);
+        CompletionStage<Object> answer =
+                InterceptedRequest.handle(handler, Objects.requireNonNull(read.arguments()[0]), context);
         return answer == null
                 ? null
                 : answer.thenApplyAsync(
-                        response -> response == null ? null : reply(call, response, types), SameThread.INSTANCE);
+                        response -> response == null ? null : reply(call, response, typed.results()),
+                        SameThread.INSTANCE);
     }
 
-    private @Nullable HandlerTypes typesOf(RequestHandler<?, ?> handler) {
-        HandlerTypes types = known;
-        if (types == null) {
-            types = typesOf.apply(handler).orElse(null);
-            known = types;
+    private @Nullable Typed typesOf(RequestHandler<?, ?> handler) {
+        Typed typed = known;
+        if (typed == null) {
+            typed = typesOf.apply(handler)
+                    .map(types -> new Typed(
+                            types,
+                            JsonParameters.ofHandler(PayloadJson.get(system), types.request()),
+                            new JsonResults(system, types.result(), JsonRouting.PLAIN)))
+                    .orElse(null);
+            known = typed;
         }
-        return types;
+        return typed;
     }
 
-    private Object reply(JsonCall call, Object response, HandlerTypes types) {
+    private Object reply(JsonCall call, Object response, JsonResults results) {
         if (call.readsStreams() && StreamTypes.isStream(response.getClass())) {
-            return new OutgoingStream(
-                    StreamTypes.publisherOf(response, system),
-                    OutgoingStream.inJson(types.result(), system),
-                    Thrown::of,
-                    null);
+            return results.stream(StreamTypes.publisherOf(response, system), call, Thrown::of);
         }
         try {
-            return new JsonCall.Reply(PayloadJson.get(system).write(response, types.response()), "");
+            return results.reply(response, call);
         } catch (NotSerializableException e) {
             throw new CompletionException(e);
         }
@@ -101,6 +100,6 @@ final class JsonCalls {
 
     /** An answer and not a failure: an operator's typing error must not count against a canary. */
     private static CompletionStage<JsonCall.Reply> refuse(String why) {
-        return CompletableFuture.completedFuture(new JsonCall.Reply("", why));
+        return CompletableFuture.completedFuture(JsonCall.Reply.refused(400, why));
     }
 }

@@ -6,6 +6,7 @@ import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -165,6 +166,16 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     @Override
     public Map<String, String> baggage() {
         return step.context().baggage();
+    }
+
+    @Override
+    public Optional<String> callerName() {
+        return Optional.of(step.context().caller().name()).filter(name -> !name.isEmpty());
+    }
+
+    @Override
+    public Map<String, String> callerHeaders() {
+        return step.context().caller().headers();
     }
 
     @Override

@@ -9,9 +9,9 @@ import io.swell.replica.streams.StreamTypes;
 import io.swell.service.HealthCheck;
 import io.swell.service.ServiceMethod;
 import io.swell.service.returns.ReturnAdapter;
-import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.json.JsonParameters;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.payload.UnreadableRequest;
@@ -128,22 +128,21 @@ final class ServiceHandler implements MethodHandler {
         }
     }
 
-    /** Wrong JSON is answered and does not fail: a caller's typing error must not count against a replica. */
     private CompletionStage<Object> fromJson(MethodFormat method, JsonCall call, RequestContext context) {
         MethodJson json = inJson.computeIfAbsent(method, it -> new MethodJson(it, replica.system()));
         if (call.equals(JsonCall.EXAMPLES)) {
             return CompletableFuture.completedFuture(json.examples());
         } else if (method.method().kind() == ServiceMethod.Kind.STREAM && !call.readsStreams()) {
             return CompletableFuture.completedFuture(
-                    new JsonCall.Reply("", method.method() + " returns a stream, " + JsonCall.NO_STREAMS));
+                    JsonCall.Reply.refused(400, method.method() + " returns a stream, " + JsonCall.NO_STREAMS));
         }
-        try {
-            return run(method, json.arguments(call), json, context);
-        } catch (BadInput e) {
-            return CompletableFuture.completedFuture(JsonCall.Reply.refused(e));
-        }
+        JsonParameters.Read read = json.read(call, service);
+        return read.refusal() != null
+                ? CompletableFuture.completedFuture(read.refusal())
+                : run(method, read.arguments(), json.responsesTo(call), context);
     }
 
+    /** The caller's handle tries other replicas, and keeps this answer if all give it. */
     private static CompletionStage<Object> unknown(String why) {
         return CompletableFuture.completedFuture(JsonCall.Reply.unknownMethod(why));
     }

@@ -3,6 +3,7 @@ package io.swell.service.running;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.service.ServiceMethod;
 import io.swell.service.ServiceMethod.Parameter;
+import io.swell.shared.json.JsonParameters;
 import io.swell.shared.json.JsonSchemas;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.service.JsonDescription;
@@ -18,22 +19,25 @@ import org.jspecify.annotations.Nullable;
 /** Describes what {@link MethodJson} reads and writes. */
 public final class ServiceSchemas {
 
+    private final PayloadJson json;
     private final JsonSchemas schemas;
 
-    private ServiceSchemas(JsonSchemas schemas) {
-        this.schemas = schemas;
+    private ServiceSchemas(PayloadJson json) {
+        this.json = json;
+        this.schemas = json.schemas();
     }
 
     public static JsonDescription of(List<ServiceMethod> methods, PayloadJson json) {
-        ServiceSchemas service = new ServiceSchemas(json.schemas());
+        ServiceSchemas service = new ServiceSchemas(json);
         return new JsonDescription(methods.stream().map(service::method).toList(), service.schemas.definitions());
     }
 
     private JsonDescription.Method method(ServiceMethod method) {
+        JsonParameters inputs = MethodJson.parametersOf(method, json);
         ObjectNode result = schemas.of(method.resultType());
         return new JsonDescription.Method(
                 method.name(),
-                request(method),
+                request(method, inputs),
                 !method.parameters().stream().allMatch(Parameter::isOptional),
                 mayReturnNull(method) ? JsonSchemas.orNull(result) : result,
                 method.kind() == ServiceMethod.Kind.STREAM,
@@ -44,24 +48,26 @@ public final class ServiceSchemas {
                         .distinct()
                         .flatMap(type -> method.exceptionRules().asAnswer(type).stream())
                         .map(this::exception)
-                        .toList());
+                        .toList(),
+                inputs.forms(method.resultType(), schemas));
     }
 
-    private @Nullable ObjectNode request(ServiceMethod method) {
+    private @Nullable ObjectNode request(ServiceMethod method, JsonParameters inputs) {
         List<Parameter> parameters = method.parameters();
         if (parameters.size() < 2) {
-            return parameters.isEmpty() ? null : parameter(parameters.get(0));
+            return parameters.isEmpty() ? null : inputs.schema(0, schemas);
         }
         ObjectNode byName = JsonSchemas.typed("object");
-        parameters.forEach(it -> JsonSchemas.addField(byName, it.name(), parameter(it), !it.isOptional()));
+        for (int i = 0; i < parameters.size(); i++) {
+            JsonSchemas.addField(
+                    byName,
+                    parameters.get(i).name(),
+                    inputs.schema(i, schemas),
+                    !parameters.get(i).isOptional());
+        }
         String id = method.method().getDeclaringClass().getName() + "." + method.name() + "Request";
         schemas.definitions().set(id, byName);
         return byName.objectNode().put("$ref", id);
-    }
-
-    private ObjectNode parameter(Parameter parameter) {
-        ObjectNode schema = schemas.of(parameter.type());
-        return parameter.isOptional() ? JsonSchemas.orNull(schema) : schema;
     }
 
     private static boolean mayReturnNull(ServiceMethod method) {

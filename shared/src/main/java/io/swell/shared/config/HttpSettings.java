@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  * @param maxRequestSize in bytes
  * @param maxBufferedSize in bytes; empty if it follows from the heap
  * @param maxConnections empty if it follows from the heap
+ * @param passedHeaders in lower case
  */
 public record HttpSettings(
         boolean enabled,
@@ -36,7 +37,10 @@ public record HttpSettings(
         Optional<Long> maxBufferedSize,
         OptionalInt maxConnections,
         Duration clientTimeout,
-        Duration idleTimeout) {
+        Duration idleTimeout,
+        List<String> passedHeaders,
+        boolean compresses,
+        Optional<Path> accessLog) {
 
     /** Both files are in PEM. */
     public record Tls(Path certificateFile, Path keyFile) {}
@@ -47,6 +51,10 @@ public record HttpSettings(
             "must be a list of sites without a path, such as [\"https://shop.example.com\"]",
             List.of(),
             HttpSettings::origins);
+
+    private static final Pattern HEADER = Pattern.compile("[a-z0-9_-]{1,64}");
+    private static final ValueType<List<String>> HEADERS = new ValueType<>(
+            "must be a list of names of headers, such as [\"X-Tenant\"]", List.of(), HttpSettings::headers);
 
     public HttpSettings {
         Require rules = new Require()
@@ -63,6 +71,7 @@ public record HttpSettings(
                         "i-know-this-is-open")
                 .between(0, 65_535, "port", port)
                 .notBlank("token-file", tokenFile)
+                .notBlank("access-log", accessLog)
                 .that(
                         maxRequestSize >= KIB && maxRequestSize <= KIB * KIB * KIB,
                         "max-request-size",
@@ -109,7 +118,10 @@ public record HttpSettings(
                 section.optional("max-buffered-size", ValueType.MEMORY_SIZE).map(Double::longValue),
                 section.optionalWholeNumber("max-connections"),
                 section.duration("client-timeout"),
-                section.duration("idle-timeout")));
+                section.duration("idle-timeout"),
+                section.read("passed-headers", HEADERS),
+                section.read("compress-responses", ValueType.TRUTH),
+                section.optional("access-log", ValueType.PATH)));
     }
 
     private static Optional<Optional<Tls>> readTls(ConfigSection section) {
@@ -118,6 +130,17 @@ public record HttpSettings(
         section.require(key.isPresent() || certificate.isEmpty(), "key-file", "must be set, since certificate-file is");
         section.require(certificate.isPresent() || key.isEmpty(), "certificate-file", "must be set, since key-file is");
         return section.build(() -> certificate.flatMap(chain -> key.map(it -> new Tls(chain, it))));
+    }
+
+    private static List<String> headers(ConfigValue value) {
+        List<String> names = value.atKey("it").getStringList("it").stream()
+                .map(it -> it.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
+        if (!names.stream().allMatch(HEADER.asMatchPredicate())) {
+            throw new IllegalArgumentException("no names of headers");
+        }
+        return names;
     }
 
     private static List<String> origins(ConfigValue value) {

@@ -1,5 +1,8 @@
 package io.swell.shared.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -12,10 +15,12 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.shared.input.ShortText;
+import io.swell.value.Blob;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -51,6 +56,11 @@ final class JsonExamples {
             Map.entry(Double.class, 1.5),
             Map.entry(BigDecimal.class, 1.5),
             Map.entry(byte[].class, "QmFzZTY0"),
+            Map.entry(ByteBuffer.class, "QmFzZTY0"),
+            Map.entry(ByteString.class, "QmFzZTY0"),
+            Map.entry(Blob.class, Blob.of("Base64".getBytes(UTF_8))),
+            Map.entry(Object.class, "text"),
+            Map.entry(JsonNode.class, Map.of()),
             Map.entry(UUID.class, "00000000-0000-4000-8000-000000000000"),
             Map.entry(URI.class, "https://example.com/"),
             Map.entry(Duration.class, "PT1S"),
@@ -67,9 +77,13 @@ final class JsonExamples {
         this.mapper = mapper;
     }
 
-    /** Has null where a type contains itself or has no known form. */
+    /** An example of a request. It has null where a type contains itself or has no known form. */
     JsonNode of(JavaType type) {
-        return new Walk().value(type);
+        return new Walk(true).value(type);
+    }
+
+    JsonNode ofResult(JavaType type) {
+        return new Walk(false).value(type);
     }
 
     /** What a value of this type has to be, as in {@code must be one of "RED", "GREEN"}. */
@@ -78,6 +92,8 @@ final class JsonExamples {
             return rule(type.getContentType());
         } else if (type.hasRawClass(String.class)) {
             return "must be text in double quotes";
+        } else if (type.isJavaLangObject()) {
+            return "must be a JSON value";
         } else if (type.isEnumType()) {
             return constants(type).map(JsonNode::toString).collect(Collectors.joining(", ", "must be one of ", ""));
         }
@@ -89,9 +105,7 @@ final class JsonExamples {
         }
         JsonNode example = of(type);
         if (example.isNull()) {
-            return type.isJavaLangObject()
-                    ? "must be a JSON value"
-                    : "must be a valid " + type.getRawClass().getSimpleName();
+            return "must be a valid " + type.getRawClass().getSimpleName();
         }
         if (example.isBoolean()) {
             return "must be true or false";
@@ -142,7 +156,12 @@ final class JsonExamples {
     private final class Walk {
 
         private final Set<JavaType> enclosing = new HashSet<>();
+        private final boolean isRequest;
         private int objects;
+
+        Walk(boolean isRequest) {
+            this.isRequest = isRequest;
+        }
 
         JsonNode value(JavaType type) {
             Class<?> boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
@@ -171,7 +190,12 @@ final class JsonExamples {
             if (type.isMapLikeType()) {
                 return content.isNull()
                         ? NODES.objectNode()
-                        : NODES.objectNode().set(value(type.getKeyType()).asText(), content);
+                        : NODES.objectNode()
+                                .set(
+                                        value(type.getKeyType()).asText(),
+                                        JsonShape.isMultimap(type)
+                                                ? NODES.arrayNode().add(content)
+                                                : content);
             }
             return content.isNull() ? NODES.arrayNode() : NODES.arrayNode().add(content);
         }
@@ -179,6 +203,9 @@ final class JsonExamples {
         private JsonNode object(JavaType type) {
             if (type.getRawClass().getName().startsWith("java.")) {
                 return NODES.nullNode();
+            }
+            if (ProtobufJson.isMessage(type)) {
+                return NODES.objectNode();
             }
             if (type.isAbstract()) {
                 return subtypes(type).stream()
@@ -199,9 +226,12 @@ final class JsonExamples {
             if (onlyValue != null) {
                 return value(onlyValue.getType());
             }
-            description
-                    .findProperties()
-                    .forEach(field -> example.putIfAbsent(field.getName(), value(field.getPrimaryType())));
+            (isRequest ? mapper.getDeserializationConfig().introspect(type) : description)
+                    .findProperties().stream()
+                            .filter(field -> !isRequest || field.couldDeserialize())
+                            .forEach(field -> example.putIfAbsent(
+                                    field.getName(),
+                                    Constraints.of(field.getPrimaryMember()).fit(value(field.getPrimaryType()))));
             return example;
         }
     }

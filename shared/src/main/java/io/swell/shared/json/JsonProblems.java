@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one line where JSON does not fit its type. Jackson's own messages name classes and features, which callers do not know. */
@@ -138,12 +139,17 @@ final class JsonProblems {
             return key + " is out of range: " + number.getOriginalMessage();
         } else if (cause instanceof InputCoercionException) {
             return BadInput.describe(key, "is out of range", shown);
-        } else if (failure instanceof ValueInstantiationException) {
+        } else if (failure instanceof RealConstructors.CannotCreate cannot) {
+            return key + " cannot be created from JSON: " + cannot.getOriginalMessage();
+        } else if (failure instanceof ValueInstantiationException || isFromSetter(failure)) {
             // The JVM's messages for a null describe code.
             boolean isTold = cause.getMessage() != null && !(cause instanceof NullPointerException);
             return key + " is not valid" + (isTold ? ": " + ShortText.of(Failures.message(cause), LONGEST_PART) : "");
-        } else if (failure instanceof InvalidDefinitionException) {
-            return key + " has a type that cannot be created from JSON; declare a record, or a sealed interface";
+        } else if (failure instanceof InvalidDefinitionException invalid) {
+            return key + " has a type that cannot be created from JSON; "
+                    + (invalid.getType() != null && invalid.getType().isConcrete()
+                            ? "give it a constructor without parameters, or one with @JsonCreator"
+                            : "declare a record, or a sealed interface");
         } else if (failure instanceof MismatchedInputException wrong && wrong.getTargetType() != null) {
             JavaType target = mapper.constructType(wrong.getTargetType());
             if (declared.filter(it -> it.isMapLikeType() && shown != null && shown.startsWith("{"))
@@ -153,6 +159,17 @@ final class JsonProblems {
             return BadInput.describe(key, examples.rule(declared.orElse(target)), shown);
         }
         return BadInput.describe(key, declared.map(examples::rule).orElse("does not fit its type"), shown);
+    }
+
+    /** Jackson wraps what a setter throws in its most general exception, as it does with some of its own. */
+    private static boolean isFromSetter(Exception failure) {
+        return failure.getClass() == JsonMappingException.class
+                && failure.getCause() instanceof IllegalArgumentException cause
+                && Stream.of(cause.getStackTrace())
+                        .filter(frame -> !"java.base".equals(frame.getModuleName()))
+                        .findFirst()
+                        .filter(frame -> !frame.getClassName().startsWith("com.fasterxml."))
+                        .isPresent();
     }
 
     /** The declared type of a field or element; empty within a subtype. */

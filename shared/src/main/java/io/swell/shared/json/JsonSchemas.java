@@ -1,10 +1,13 @@
 package io.swell.shared.json;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonParser.NumberType;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +21,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import io.swell.shared.protocol.service.BinaryKind;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -29,6 +33,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +133,8 @@ public final class JsonSchemas {
                 return any();
             } else if (type.hasRawClass(Void.class)) {
                 return typed("null");
+            } else if (type.isJavaLangObject()) {
+                return any();
             } else if (type.isReferenceType()) {
                 return orNull(of(type.getContentType(), field));
             }
@@ -150,8 +157,10 @@ public final class JsonSchemas {
         JavaType written = shape.written;
         if (type.isEnumType() && shape.kind != JsonShape.Kind.OBJECT && !hasFormat(field)) {
             return define(type.toCanonical(), () -> constants(type));
-        } else if (written.hasRawClass(byte[].class)) {
+        } else if (BinaryKind.of(written.getRawClass()) == BinaryKind.BYTES) {
             return typed("string").put("format", "byte").put("contentEncoding", "base64");
+        } else if (shape.kind == JsonShape.Kind.OBJECT && shape.fields.isEmpty() && type.isAbstract()) {
+            return any(); // such as Serializable: the value's own class decides
         } else if (written.hasRawClass(char[].class)) {
             return typed("string");
         }
@@ -162,7 +171,13 @@ public final class JsonSchemas {
             case NUMBER -> number("number", shape);
             case STRING -> hasFormat(field) ? typed("string") : text(written);
             case ARRAY -> typed("array").set("items", contentOf(written, field));
-            case MAP -> typed("object").set("additionalProperties", contentOf(written, field));
+            case MAP ->
+                typed("object")
+                        .set(
+                                "additionalProperties",
+                                JsonShape.isMultimap(written)
+                                        ? typed("array").set("items", contentOf(written, field))
+                                        : contentOf(written, field));
             case OBJECT -> define(type.toCanonical(), () -> withFields(typed("object"), shape));
         };
     }
@@ -211,13 +226,28 @@ public final class JsonSchemas {
     }
 
     private ObjectNode withFields(ObjectNode object, JsonShape shape) {
-        List<BeanPropertyDefinition> read =
-                mapper.getDeserializationConfig().introspect(shape.written).findProperties();
+        DeserializationConfig config = mapper.getDeserializationConfig();
+        BeanDescription description = config.introspect(shape.written);
+        List<BeanPropertyDefinition> read = description.findProperties();
+        Set<String> ignored = Optional.ofNullable(
+                        config.getDefaultPropertyIgnorals(description.getBeanClass(), description.getClassInfo()))
+                .map(JsonIgnoreProperties.Value::findIgnoredForDeserialization)
+                .orElse(Set.of());
         for (BeanProperty field : shape.fields) {
             if (!object.path("properties").has(field.getName())) {
-                boolean isRequired = field.isRequired() || RequiredFields.isRequired(field.getMember());
-                ObjectNode schema = of(field.getType(), field);
-                schema = isRequired || field.getType().isPrimitive() ? schema : orNull(schema);
+                Optional<BeanPropertyDefinition> input = read.stream()
+                        .filter(it -> it.getName().equals(field.getName()) && it.couldDeserialize())
+                        .findAny();
+                Constraints constraints = Constraints.of(field.getMember());
+                boolean isNeverNull = field.isRequired() || constraints.forbidsNull();
+                boolean isRequired = RequiredFields.isRequired(field.getMember())
+                        || constraints.forbidsNull()
+                        || input.filter(BeanPropertyDefinition::isRequired).isPresent();
+                ObjectNode schema = constraints.addTo(of(field.getType(), field));
+                schema = isRequired || isNeverNull || field.getType().isPrimitive() ? schema : orNull(schema);
+                if (input.isEmpty() && !shape.written.isAbstract()) {
+                    schema.put("readOnly", true);
+                }
                 if (field.getMetadata().getDescription() != null) {
                     schema.put("description", field.getMetadata().getDescription());
                 }
@@ -225,7 +255,10 @@ public final class JsonSchemas {
             }
         }
         for (BeanPropertyDefinition field : read) {
-            if (RequiredFields.isWriteOnly(field.getPrimaryMember())) {
+            boolean isInputOnly = (field.hasSetter() || field.hasConstructorParameter())
+                    && !object.path("properties").has(field.getName())
+                    && !ignored.contains(field.getName());
+            if (isInputOnly || RequiredFields.isWriteOnly(field.getPrimaryMember())) {
                 addField(
                         object,
                         field.getName(),

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonNumberFormatVisitor
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonStringFormatVisitor;
 import com.fasterxml.jackson.databind.ser.impl.BeanAsArraySerializer;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,12 @@ final class JsonShape extends JsonFormatVisitorWrapper.Base {
             serializer.acceptJsonFormatVisitor(shape, type);
         }
         return shape;
+    }
+
+    /** Guava's multimap has an array for each key, although its content type is that of one value. */
+    static boolean isMultimap(JavaType type) {
+        return ClassUtil.findRawSuperTypes(type.getRawClass(), null, true).stream()
+                .anyMatch(it -> it.getName().equals("com.google.common.collect.Multimap"));
     }
 
     private void is(Kind found, @Nullable JavaType type) {

@@ -4,53 +4,37 @@ import akka.actor.AbstractExtensionId;
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
-import com.fasterxml.jackson.databind.jsontype.NamedType;
-import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
-import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import io.swell.shared.codec.JacksonForms;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.service.BinaryKind;
+import io.swell.shared.protocol.service.SplitJson;
 import java.io.IOException;
 import java.io.NotSerializableException;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests and responses as JSON that people write and read. It has a mapper of its own, which hides what annotations hide, and no full names of
- * classes: a value of a sealed type has its simple name in {@code "@type"}.
+ * Reads the requests and writes the responses of callers outside the cluster, with the mappers of {@link JsonMappers}. Thread-safe.
  */
 public final class PayloadJson implements Extension {
 
-    private static final String TYPE_FIELD = "@type";
     private static final String REQUEST = "request";
     private static final int LONGEST_NAME = 60;
     private static final int LONGEST_SHOWN = 100;
@@ -58,37 +42,26 @@ public final class PayloadJson implements Extension {
     private static final AbstractExtensionId<PayloadJson> ID = new AbstractExtensionId<>() {
         @Override
         public PayloadJson createExtension(ExtendedActorSystem system) {
-            return new PayloadJson(PayloadFormat.get(system), false);
+            return new PayloadJson(PayloadFormat.get(system), JsonMappers.get(system), false);
         }
     };
 
     private final PayloadFormat format;
+    private final JsonMappers mappers;
     private final ObjectMapper mapper;
+    private final ObjectWriter writer;
     private final JsonExamples examples;
     private final JsonProblems problems;
     private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
     private final Map<Type, Optional<ObjectWriter>> writers = new ConcurrentHashMap<>();
     private volatile @Nullable PayloadJson strict;
 
-    private PayloadJson(PayloadFormat format, boolean isStrict) {
+    private PayloadJson(PayloadFormat format, JsonMappers mappers, boolean isStrict) {
         this.format = format;
-        this.mapper = format.mapperOfFields(new JsonFactory())
-                .registerModule(ExactNumbers.module())
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .disable(SerializationFeature.INDENT_OUTPUT);
-        // Second, so that the application's own annotations count.
-        mapper.setAnnotationIntrospector(AnnotationIntrospector.pair(
-                mapper.getDeserializationConfig().getAnnotationIntrospector(), new SealedTypes()));
-        if (isStrict) {
-            mapper.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                    .setAnnotationIntrospector(AnnotationIntrospector.pair(
-                            new RequiredFields(),
-                            mapper.getDeserializationConfig().getAnnotationIntrospector()));
-            this.strict = this;
-        }
+        this.mappers = mappers;
+        this.mapper = mappers.create(isStrict);
+        this.strict = isStrict ? this : null;
+        this.writer = mapper.writer();
         this.examples = new JsonExamples(mapper);
         this.problems = new JsonProblems(mapper, examples);
     }
@@ -97,7 +70,7 @@ public final class PayloadJson implements Extension {
     public PayloadJson strict() {
         PayloadJson known = strict;
         if (known == null) {
-            known = new PayloadJson(format, true);
+            known = new PayloadJson(format, mappers, true);
             strict = known;
         }
         return known;
@@ -118,12 +91,17 @@ public final class PayloadJson implements Extension {
 
     /** The same with the value's name in problems. */
     public Object read(String json, Type type, String key) {
+        return read(json, type, key, List.of());
+    }
+
+    /** The same for a text that {@link FormJson} has made, with its files. */
+    Object read(String json, Type type, String key, List<byte[]> files) {
         JsonProblems.requireWithinLimits(json, key);
         ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
         JavaType expected = reader.getValueType();
         Object value;
-        try {
-            value = expected.isPrimitive() && json.strip().equals("null") ? null : reader.readValue(json);
+        try (JsonParser parser = BinaryJson.withFiles(reader.createParser(json), files)) {
+            value = expected.isPrimitive() && json.strip().equals("null") ? null : reader.readValue(parser);
         } catch (IOException | RuntimeException e) {
             throw new BadInput(List.of(problems.of(e, json, expected, key)));
         }
@@ -131,6 +109,24 @@ public final class PayloadJson implements Extension {
             throw missing(type, key);
         }
         return value;
+    }
+
+    ObjectMapper mapper() {
+        return mapper;
+    }
+
+    ArgumentValidation validation() {
+        return mappers.validation(mapper);
+    }
+
+    /** Why the text is not one JSON value within the limits; empty if it is. */
+    public Optional<String> whyNotJson(String json) {
+        try {
+            JsonProblems.requireWithinLimits(json, REQUEST);
+            return problems.malformed(json, REQUEST);
+        } catch (BadInput e) {
+            return Optional.of(e.problems().get(0));
+        }
     }
 
     /** The problem of a value that is null or absent. */
@@ -205,6 +201,11 @@ public final class PayloadJson implements Extension {
 
     /** Writes a response. It needs the declared type, since a generic value does not have its type arguments. */
     public String write(Object response, Type type) throws NotSerializableException {
+        return split(response, type).json();
+    }
+
+    /** The same, with its binary parts beside the text. */
+    public SplitJson split(Object response, Type type) throws NotSerializableException {
         Optional<ObjectWriter> generic = writers.computeIfAbsent(type, it -> Optional.of(mapper.constructType(it))
                 .filter(declared ->
                         declared.hasGenericTypes() || declared.getRawClass().isSealed())
@@ -213,8 +214,8 @@ public final class PayloadJson implements Extension {
                 "write",
                 response.getClass().getName() + " as JSON",
                 () -> generic.isPresent()
-                        ? generic.get().writeValueAsString(new AtomicReference<>(response))
-                        : mapper.writeValueAsString(response));
+                        ? BinaryJson.split(generic.get(), new AtomicReference<>(response), BinaryKind.NONE)
+                        : BinaryJson.split(writer, response, BinaryKind.of(GenericTypes.rawClass(type))));
     }
 
     /** A new set of schemas. */
@@ -222,88 +223,13 @@ public final class PayloadJson implements Extension {
         return new JsonSchemas(mapper, examples);
     }
 
-    /** A value of this type, with all its fields. */
+    /** A request of this type, with all its fields. */
     public JsonNode example(Type type) {
         return examples.of(mapper.constructType(type));
     }
 
-    /** Treats sealed types as if they had {@code JsonTypeInfo} and {@code JsonSubTypes} with the simple names of their classes. */
-    private static final class SealedTypes extends NopAnnotationIntrospector {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public @Nullable TypeResolverBuilder<?> findTypeResolver(
-                MapperConfig<?> config, AnnotatedClass annotated, JavaType type) {
-            if (type.isEnumType() || !isInSealedHierarchy(type.getRawClass())) {
-                return null;
-            }
-            StdTypeResolverBuilder byName = new StdTypeResolverBuilder()
-                    .init(JsonTypeInfo.Id.NAME, null)
-                    .inclusion(JsonTypeInfo.As.PROPERTY)
-                    .typeProperty(TYPE_FIELD);
-            return type.isAbstract() ? byName : byName.defaultImpl(type.getRawClass());
-        }
-
-        @Override
-        public List<NamedType> findSubtypes(Annotated annotated) {
-            return annotated instanceof AnnotatedClass && annotated.getRawType().isSealed()
-                    ? Arrays.stream(annotated.getRawType().getPermittedSubclasses())
-                            .map(NamedType::new)
-                            .toList()
-                    : List.of();
-        }
-
-        @Override
-        public @Nullable String findTypeName(AnnotatedClass annotated) {
-            Class<?> type = annotated.getRawType();
-            if (!isInSealedHierarchy(type)) {
-                return null;
-            }
-            List<Class<?>> others = sealedParents(type)
-                    .flatMap(SealedTypes::withPermitted)
-                    .filter(it -> it != type && !Modifier.isAbstract(it.getModifiers()))
-                    .toList();
-            return IntStream.rangeClosed(1, nameParts(type).size())
-                    .filter(parts ->
-                            others.stream().noneMatch(it -> name(it, parts).equals(name(type, parts))))
-                    .mapToObj(parts -> name(type, parts))
-                    .findFirst()
-                    .orElse(type.getName());
-        }
-
-        /** The last parts of its name: classes that share a simple name need two or more, as in {@code OfDraft.Delete}. */
-        private static String name(Class<?> type, int parts) {
-            List<String> all = nameParts(type);
-            return String.join(".", all.subList(Math.max(0, all.size() - parts), all.size()));
-        }
-
-        private static List<String> nameParts(Class<?> type) {
-            return List.of(Objects.requireNonNullElse(type.getCanonicalName(), type.getSimpleName())
-                    .split("\\.", -1));
-        }
-
-        private static Stream<Class<?>> sealedParents(Class<?> type) {
-            return Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
-                    .filter(SealedTypes::isInSealedHierarchy)
-                    .flatMap(parent -> Stream.concat(Stream.of(parent), sealedParents(parent)));
-        }
-
-        private static Stream<Class<?>> withPermitted(Class<?> type) {
-            return Stream.concat(
-                    Stream.of(type),
-                    Stream.ofNullable(type.getPermittedSubclasses())
-                            .flatMap(Arrays::stream)
-                            .flatMap(SealedTypes::withPermitted));
-        }
-
-        /** Not for types of the JDK, where even {@code String} has a sealed interface. */
-        private static boolean isInSealedHierarchy(@Nullable Class<?> type) {
-            return type != null
-                    && !type.getName().startsWith("java.")
-                    && (type.isSealed()
-                            || isInSealedHierarchy(type.getSuperclass())
-                            || Arrays.stream(type.getInterfaces()).anyMatch(SealedTypes::isInSealedHierarchy));
-        }
+    /** The same for a response, which may have other fields. */
+    public JsonNode exampleOfResult(Type type) {
+        return examples.ofResult(mapper.constructType(type));
     }
 }

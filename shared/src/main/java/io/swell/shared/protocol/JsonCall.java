@@ -6,8 +6,11 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.service.Declinable;
 import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.JsonRouting;
+import io.swell.shared.protocol.service.SplitJson;
+import io.swell.shared.protocol.service.Upload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,23 +20,55 @@ import org.jspecify.annotations.Nullable;
  * @param request as JSON; empty to get examples, without running the handler
  * @param isStrict whether records must have all their fields; the operators' route fills in null and 0
  * @param readsStreams whether the answer may open a stream, whose elements are JSON
+ * @param readsBytes whether the answer may have {@link SplitJson}
+ * @param upload takes the place of the request; null for none
  */
 public record JsonCall(
         String request,
         @JsonInclude(Include.NON_DEFAULT) boolean isStrict,
-        @JsonInclude(Include.NON_DEFAULT) boolean readsStreams) {
+        @JsonInclude(Include.NON_DEFAULT) boolean readsStreams,
+        @JsonInclude(Include.NON_DEFAULT) boolean readsBytes,
+        @JsonInclude(Include.NON_NULL) @Nullable Upload upload)
+        implements Declinable {
+
+    /** The request beside an upload. Replicas of version 0.3 ignore the upload, and refuse this text. */
+    private static final String NO_JSON = "?";
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public JsonCall {}
 
     public JsonCall(String request) {
-        this(request, false, false);
+        this(request, false, false, false, null);
+    }
+
+    /** A strict call that reads all kinds of answers. A blank text stands for no arguments. */
+    public static JsonCall of(String json) {
+        return new JsonCall(json.isBlank() ? "null" : json, true, true, true, null);
+    }
+
+    public static JsonCall of(Upload upload) {
+        return new JsonCall(NO_JSON, true, true, true, upload);
+    }
+
+    /** The same call for the operators' route. */
+    public JsonCall lenient(boolean withStreams) {
+        return new JsonCall(request, false, withStreams, readsBytes, upload);
+    }
+
+    @Override
+    public boolean isDeclinedBy(Object response) {
+        return response instanceof Reply reply && (reply.isUnknownMethod() || hasUploadIgnoredBy(reply));
+    }
+
+    /** Whether the reply is from a replica of version 0.3, whose refusals have no status. */
+    public boolean hasUploadIgnoredBy(Reply reply) {
+        return upload != null && !reply.refusal().isEmpty() && reply.status() == 0;
     }
 
     public static final JsonCall EXAMPLES = new JsonCall("");
 
     /** Asks for a {@link JsonDescription}. A replica of version 0.2 takes it for {@link #EXAMPLES}. */
-    public static final JsonCall DESCRIPTION = new JsonCall("", true, true);
+    public static final JsonCall DESCRIPTION = new JsonCall("", true, true, false, null);
 
     /** Ends the refusal for a caller that reads no streams. */
     public static final String NO_STREAMS = "which this route does not send; use a client, or HTTP for services";
@@ -48,7 +83,8 @@ public record JsonCall(
      * @param refusal why the handler could not be given the request; empty if it was
      * @param thrown simple name of a declared exception; {@code refusal} is then its message, and {@code json} its fields
      * @param routing null for {@link JsonRouting#PLAIN}
-     * @param status of HTTP for an exception; 0 without one, and from older versions
+     * @param status of HTTP for an exception or a refusal; otherwise 0, and from older versions
+     * @param value in place of {@code json} if the response has binary parts
      */
     public record Reply(
             String json,
@@ -56,7 +92,8 @@ public record JsonCall(
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String thrown,
             @JsonInclude(Include.NON_DEFAULT) boolean isUnknownMethod,
             @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing,
-            @JsonInclude(Include.NON_DEFAULT) int status) {
+            @JsonInclude(Include.NON_DEFAULT) int status,
+            @JsonInclude(Include.NON_NULL) @Nullable SplitJson value) {
 
         /** For an exception that names no status. */
         public static final int DEFAULT_STATUS = 422;
@@ -64,25 +101,33 @@ public record JsonCall(
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Reply {}
 
-        public Reply(String json, String refusal) {
-            this(json, refusal, "", false, null, 0);
+        public static Reply of(String json) {
+            return new Reply(json, "", "", false, null, 0, null);
+        }
+
+        public static Reply of(SplitJson value) {
+            return value.binaries().isEmpty() ? of(value.text()) : new Reply("", "", "", false, null, 0, value);
+        }
+
+        public static Reply refused(int status, String why) {
+            return new Reply("", why, "", false, null, status, null);
         }
 
         /** All problems in one line. */
         public static Reply refused(BadInput input) {
-            return new Reply("", String.join("; ", input.problems()));
+            return refused(400, String.join("; ", input.problems()));
         }
 
         public Reply with(@Nullable JsonRouting other) {
-            return new Reply(json, refusal, thrown, isUnknownMethod, other, status);
+            return new Reply(json, refusal, thrown, isUnknownMethod, other, status, value);
         }
 
         public static Reply unknownMethod(String why) {
-            return new Reply("", why, "", true, null, 0);
+            return new Reply("", why, "", true, null, 0, null);
         }
 
         public static Reply threw(String type, String message, String fields, int status) {
-            return new Reply(fields, message, type, false, null, status);
+            return new Reply(fields, message, type, false, null, status, null);
         }
     }
 }

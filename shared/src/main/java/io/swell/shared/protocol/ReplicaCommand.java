@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.OutsideCaller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,9 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
             @JsonInclude(Include.NON_DEFAULT) boolean repeated,
             @JsonInclude(Include.NON_DEFAULT) int priority,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage)
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callerName,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> callerHeaders)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
@@ -77,12 +80,15 @@ public sealed interface ReplicaCommand {
                     chain.cycle(),
                     chain.repeated(),
                     chain.priority(),
-                    context.baggage());
+                    context.baggage(),
+                    context.caller().name(),
+                    context.caller().headers());
         }
 
         /** The caller's context. */
         public CallContext context() {
-            return new CallContext(callId, traceparent, tracestate, method, baggage);
+            return new CallContext(
+                    callId, traceparent, tracestate, method, baggage, new OutsideCaller(callerName, callerHeaders));
         }
 
         public CallChain chain() {

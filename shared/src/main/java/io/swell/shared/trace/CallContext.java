@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param tracestate data of tracing systems in addition; empty for none
  * @param method of a service; empty for a call of a handler
  * @param baggage texts of the application, within the limits of {@link Baggage}
+ * @param caller the client of an HTTP port for which the call is made
  */
 public record CallContext(
-        String requestId, String traceparent, String tracestate, String method, Map<String, String> baggage) {
+        String requestId,
+        String traceparent,
+        String tracestate,
+        String method,
+        Map<String, String> baggage,
+        OutsideCaller caller) {
 
     /** For a call without a context. */
     public static final CallContext NONE = new CallContext("", "", "");
@@ -34,12 +40,32 @@ public record CallContext(
         this(requestId, traceparent, tracestate, "", Map.of());
     }
 
+    public CallContext(
+            String requestId, String traceparent, String tracestate, String method, Map<String, String> baggage) {
+        this(requestId, traceparent, tracestate, method, baggage, OutsideCaller.NONE);
+    }
+
+    public CallContext withTrace(String parent, String state) {
+        return new CallContext(requestId, parent, state, method, baggage, caller);
+    }
+
+    public CallContext withCaller(OutsideCaller other) {
+        return new CallContext(requestId, traceparent, tracestate, method, baggage, other);
+    }
+
     public CallContext withMethod(String other) {
-        return other.equals(method) ? this : new CallContext(requestId, traceparent, tracestate, other, baggage);
+        return other.equals(method)
+                ? this
+                : new CallContext(requestId, traceparent, tracestate, other, baggage, caller);
     }
 
     public CallContext withBaggage(Map<String, String> other) {
-        return new CallContext(requestId, traceparent, tracestate, method, other);
+        return new CallContext(requestId, traceparent, tracestate, method, other, caller);
+    }
+
+    /** The bytes of its texts that can be long. */
+    public int bytes() {
+        return Baggage.bytesOf(baggage) + Baggage.bytesOf(caller.headers());
     }
 
     /** What is called, as in {@code search.find}. */
@@ -71,7 +97,13 @@ public record CallContext(
         @Nullable CallContext current = CURRENT.get();
         return current == null
                 ? new CallContext(requestId, "", "")
-                : new CallContext(requestId, current.traceparent(), current.tracestate(), "", current.baggage());
+                : new CallContext(
+                        requestId,
+                        current.traceparent(),
+                        current.tracestate(),
+                        "",
+                        current.baggage(),
+                        current.caller());
     }
 
     /** The trace it belongs to; empty for none. */

@@ -143,10 +143,7 @@ final class OpenTelemetryTracing implements Tracing {
         String[] headers = {"", ""};
         W3CTraceContextPropagator.getInstance()
                 .inject(within, headers, (values, key, value) -> values[key.equals(PARENT) ? 0 : 1] = value);
-        return new Traced(
-                span,
-                within,
-                new CallContext(context.requestId(), headers[0], headers[1], context.method(), context.baggage()));
+        return new Traced(span, within, context.withTrace(headers[0], headers[1]));
     }
 
     private static Context extracted(CallContext context) {

@@ -4,14 +4,11 @@ import akka.actor.typed.ActorSystem;
 import akka.stream.javadsl.AsPublisher;
 import akka.stream.javadsl.JavaFlowSupport;
 import akka.stream.javadsl.Source;
-import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.payload.DeclaredType;
-import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.Thrown;
 import java.io.NotSerializableException;
-import java.lang.reflect.Type;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +32,6 @@ public record OutgoingStream(
 
     public OutgoingStream(Flow.Publisher<?> publisher, DeclaredType elements, Function<Throwable, Object> errors) {
         this(publisher, elements::of, errors, null);
-    }
-
-    /** Elements of this type as JSON, each in one line. */
-    public static Elements inJson(Type type, ActorSystem<?> system) {
-        PayloadJson json = PayloadJson.get(system);
-        DeclaredType text = PayloadFormat.get(system).text();
-        // Only a raw value can have a line break, which is then white space.
-        return element -> text.of(json.write(element, type).replace('\n', ' ').replace('\r', ' '));
     }
 
     /** Runs the source once for each subscriber. */

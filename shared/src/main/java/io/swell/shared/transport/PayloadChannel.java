@@ -192,16 +192,14 @@ public final class PayloadChannel implements Extension {
         int bytes = answer instanceof RequestCompleted completed
                 ? completed.response().encodedSize()
                 : 0;
-        if (answer instanceof RequestCompleted completed && bytes > longestOrdinary) {
-            Peer peer = peerOf(handle);
-            return peer == null
-                    || peer.large()
-                                    .send(
-                                            bytes,
-                                            () -> receiverBeside(handle)
-                                                    .tell(new LargeMessage.Response(completed, handle)),
-                                            whenSent)
-                            == null;
+        Peer peer = bytes > longestOrdinary ? peerOf(handle) : null;
+        if (peer != null && answer instanceof RequestCompleted completed) {
+            return peer.large()
+                            .send(
+                                    bytes,
+                                    () -> receiverBeside(handle).tell(new LargeMessage.Response(completed, handle)),
+                                    whenSent)
+                    == null;
         }
         return send(answer, bytes, handle, whenSent);
     }

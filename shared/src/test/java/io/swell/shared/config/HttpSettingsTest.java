@@ -28,6 +28,7 @@ class HttpSettingsTest {
                 allowed-origins = ["https://Shop.example.com:443/", "http://localhost:3000"]
                 tls { certificate-file = chain, key-file = key }
                 max-request-size = 2KiB, max-buffered-size = 1MiB, max-connections = 3, client-timeout = 4s, idle-timeout = 5s
+                passed-headers = [X-Tenant], compress-responses = false, access-log = access.log
                 """);
 
         assertThat(settings)
@@ -43,7 +44,10 @@ class HttpSettingsTest {
                         Optional.of(1_048_576L),
                         OptionalInt.of(3),
                         Duration.ofSeconds(4),
-                        Duration.ofSeconds(5)));
+                        Duration.ofSeconds(5),
+                        List.of("x-tenant"),
+                        false,
+                        Optional.of(Path.of("access.log"))));
     }
 
     @ParameterizedTest

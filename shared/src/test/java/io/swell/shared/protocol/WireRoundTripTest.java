@@ -80,6 +80,8 @@ class WireRoundTripTest {
                             "traceparent",
                             "tracestate",
                             "baggage",
+                            "callerName",
+                            "callerHeaders",
                             "method",
                             "callers",
                             "cycle",
@@ -209,7 +211,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
                                 + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority,"
-                                + " baggage]",
+                                + " baggage, callerName, callerHeaders]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded, standing]",

@@ -209,7 +209,9 @@ final class WireSamples {
                         "a → a",
                         true,
                         -1,
-                        Map.of("tenant", "acme")),
+                        Map.of("tenant", "acme"),
+                        "shop",
+                        Map.of("accept-language", "de")),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(
                         PROCESS,

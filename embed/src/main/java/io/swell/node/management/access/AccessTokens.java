@@ -3,6 +3,7 @@ package io.swell.node.management.access;
 import io.swell.node.management.access.Visitor.Role;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.shared.id.DeploymentId;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -10,13 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tokens and their holders. A file has one token per line, after a role, such as {@code operator}, and a name. A name
- * may have two tokens, so that its holder can change from one to the other.
+ * may have two tokens, so that its holder can change from one to the other. A caller's token may be followed by the
+ * deployments to which it is limited.
  */
 public final class AccessTokens {
 
@@ -70,7 +73,7 @@ public final class AccessTokens {
     private static @Nullable String add(List<Entry> entries, List<Role> roles, String[] words) {
         Optional<Role> role =
                 roles.stream().filter(it -> word(it).equals(words[0])).findAny();
-        if (words.length != 3 || role.isEmpty()) {
+        if (role.isEmpty() || words.length < 3 || (words.length > 3 && role.get() != Role.CALLER)) {
             return "must have lines of "
                     + roles.stream().map(AccessTokens::word).collect(Collectors.joining(" or "))
                     + ", a name, and a token";
@@ -81,16 +84,31 @@ public final class AccessTokens {
         if (!isLegal(words[2])) {
             return "must have tokens of 32 to 256 letters, digits or -._~+/, such as `openssl rand -hex 32` makes";
         }
-        Visitor visitor = new Visitor(role.get(), words[1]);
+        List<String> deployments = List.of(words).subList(3, words.length);
+        if (!deployments.stream().allMatch(AccessTokens::isDeployment)) {
+            return "must have only names of deployments after a token, with spaces between them";
+        }
+        Visitor visitor = new Visitor(role.get(), words[1], Set.copyOf(deployments));
         byte[] hash = hash(words[2]);
         if (entries.stream().anyMatch(entry -> MessageDigest.isEqual(entry.hash(), hash))) {
             return "must have each token once";
         }
-        if (entries.stream().filter(entry -> entry.visitor().equals(visitor)).count() == MOST_PER_NAME) {
+        if (entries.stream()
+                        .filter(entry -> entry.visitor().toString().equals(visitor.toString()))
+                        .count()
+                == MOST_PER_NAME) {
             return "must have at most " + MOST_PER_NAME + " tokens for a name";
         }
         entries.add(new Entry(hash, visitor));
         return null;
+    }
+
+    private static boolean isDeployment(String name) {
+        try {
+            return new DeploymentId(name).name().equals(name);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static String word(Role role) {

@@ -1,13 +1,15 @@
 package io.swell.node.management.access;
 
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The sender of a request to the endpoint.
  *
  * @param name as in the token file
+ * @param deployments those that a caller may call; empty for all
  */
-public record Visitor(Role role, String name) {
+public record Visitor(Role role, String name, Set<String> deployments) {
 
     /** Any sender, if requests need no token. */
     public static final Visitor ANYBODY = new Visitor(Role.OPERATOR, "");
@@ -20,6 +22,14 @@ public record Visitor(Role role, String name) {
         OPERATOR,
         /** May call deployments at {@code swell.http}, and nothing else. */
         CALLER
+    }
+
+    public Visitor(Role role, String name) {
+        this(role, name, Set.of());
+    }
+
+    public boolean mayCall(String deployment) {
+        return deployments.isEmpty() || deployments.contains(deployment);
     }
 
     public boolean mayOrder() {

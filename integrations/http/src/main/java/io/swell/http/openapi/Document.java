@@ -33,16 +33,24 @@ final class Document {
 
     private static final Set<Integer> OWN_STATUSES = Set.of(400, 401, 403, 404, 405, 408, 413, 414, 415, 431);
 
+    private static final Set<String> RESERVED_HEADERS = Set.of("accept", "content-type", "authorization");
+
     private final ObjectNode root = common();
     private final ObjectNode shared = (ObjectNode) root.get("components");
     private final ObjectNode paths = (ObjectNode) root.get("paths");
     private final Components components = new Components();
 
-    private Document() {}
+    private final boolean needsToken;
+
+    private Document(boolean needsToken) {
+        this.needsToken = needsToken;
+    }
 
     /** @param deployments by name; empty for one whose types are not known */
-    static ObjectNode of(SortedMap<String, Optional<JsonDescription>> deployments, boolean needsToken) {
-        Document document = new Document();
+    static ObjectNode of(
+            SortedMap<String, Optional<JsonDescription>> deployments, boolean needsToken, List<String> passedHeaders) {
+        Document document = new Document(needsToken);
+        passedHeaders.forEach(document::addHeader);
         deployments.forEach((name, description) ->
                 description.ifPresentOrElse(known -> document.add(name, known), () -> document.addWithoutTypes(name)));
         document.components.writeTo((ObjectNode) document.shared.get("schemas"), document.paths);
@@ -51,7 +59,8 @@ final class Document {
                     .putObject("securitySchemes")
                     .putObject("token")
                     .put("type", "http")
-                    .put("scheme", "bearer");
+                    .put("scheme", "bearer")
+                    .put("description", "A token from swell.http.token-file. It may be limited to some deployments.");
             document.root.putArray("security").addObject().putArray("token");
         }
         return document.root;
@@ -62,6 +71,20 @@ final class Document {
             return (ObjectNode) JSON.readTree(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** OpenAPI forbids some headers as parameters, and the port's own ones are there already. */
+    private void addHeader(String name) {
+        ObjectNode parameters = (ObjectNode) shared.get("parameters");
+        if (!RESERVED_HEADERS.contains(name)
+                && parameters.findValuesAsText("name").stream().noneMatch(name::equalsIgnoreCase)) {
+            parameters
+                    .putObject(name)
+                    .put("name", name)
+                    .put("in", "header")
+                    .put("description", "Passed to the method.")
+                    .set("schema", JsonSchemas.typed("string"));
         }
     }
 
@@ -78,7 +101,7 @@ final class Document {
 
     private void addWithoutTypes(String deployment) {
         ObjectNode any = JSON.createObjectNode();
-        Method method = new Method("", any, false, any, false, false, List.of());
+        Method method = new Method("", any, false, any, false, false, List.of(), null);
         paths.putObject("/" + deployment)
                 .set("post", operation(deployment, method, any).put("description", NO_TYPES));
     }
@@ -96,9 +119,20 @@ final class Document {
             content(operation.putObject("requestBody").put("required", method.needsRequest()), "application/json")
                     .set("schema", method.request().deepCopy());
         }
+        if (method.forms() != null && !method.forms().fields().isEmpty()) {
+            FileContent.addUploads(operation, method.forms().fields());
+        }
         ObjectNode responses = operation.putObject("responses");
-        responses.set("200", result(method));
+        ObjectNode result = result(method);
+        if (method.forms() != null) {
+            FileContent.addDownload(result, method.forms().result());
+        }
+        responses.set("200", result);
         responses.set("400", common("responses", "Refused"));
+        if (needsToken) {
+            responses.set("401", common("responses", "NoAccess"));
+            responses.set("403", common("responses", "NoAccess"));
+        }
         method.exceptions().stream()
                 .collect(Collectors.groupingBy(Declared::status, TreeMap::new, Collectors.toList()))
                 .forEach((status, exceptions) ->
@@ -115,7 +149,7 @@ final class Document {
             result.put("description", STREAM);
             for (String mediaType : List.of("application/x-ndjson", "text/event-stream")) {
                 content(result, mediaType)
-                        .<ObjectNode>set("schema", JsonSchemas.typed("string").put("format", "binary"))
+                        .<ObjectNode>set("schema", FileContent.binary())
                         .set("x-itemSchema", method.response().deepCopy());
             }
         } else if (method.response().equals(JsonSchemas.typed("null"))) {

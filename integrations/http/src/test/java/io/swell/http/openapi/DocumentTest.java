@@ -18,7 +18,9 @@ class DocumentTest {
     @Test
     void twoVersionsOfAClassStayApart() {
         JsonNode document = Document.of(
-                new TreeMap<>(Map.of("a", taking("x.Item", "string"), "b-2", taking("x.Item", "integer"))), false);
+                new TreeMap<>(Map.of("a", taking("x.Item", "string"), "b-2", taking("x.Item", "integer"))),
+                false,
+                List.of());
 
         assertThat(typeOfRequest(document, "/a")).isEqualTo("string");
         assertThat(typeOfRequest(document, "/b-2")).isEqualTo("integer");
@@ -32,7 +34,8 @@ class DocumentTest {
                         "b", taking("x.URL", "integer"),
                         "c", taking("x.注文", "number"),
                         "d", taking("x.Pair<[Lx.Größe;,java.lang.Long>", "boolean"))),
-                false);
+                false,
+                List.of());
 
         assertThat(document.at("/components/schemas").fieldNames())
                 .toIterable()
@@ -41,7 +44,7 @@ class DocumentTest {
 
     @Test
     void aServerWithTokensAsksForOneInAllOperations() {
-        JsonNode document = Document.of(new TreeMap<>(), true);
+        JsonNode document = Document.of(new TreeMap<>(), true, List.of());
 
         assertThat(document.path("security")).hasToString("[{\"token\":[]}]");
         assertThat(document.at("/components/securitySchemes/token/scheme").asText())
@@ -51,7 +54,7 @@ class DocumentTest {
     private static Optional<JsonDescription> taking(String id, String type) {
         ObjectNode reference = JsonNodeFactory.instance.objectNode().put("$ref", id);
         return Optional.of(new JsonDescription(
-                List.of(new JsonDescription.Method("", reference, true, reference, false, false, List.of())),
+                List.of(new JsonDescription.Method("", reference, true, reference, false, false, List.of(), null)),
                 reference.objectNode().set(id, JsonSchemas.typed(type))));
     }
 

@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
+import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
@@ -173,8 +174,13 @@ public final class PayloadFormat implements Extension {
         arrivingRefs = replace;
     }
 
+    /** Allows only the names of classes that this process knows, where annotations ask for names. */
+    public PolymorphicTypeValidator classNames() {
+        return classes.validator();
+    }
+
     /** A new mapper that reads and writes the fields of the application's objects. */
-    public ObjectMapper mapperOfFields(JsonFactory format) {
+    private ObjectMapper mapperOfFields(JsonFactory format) {
         return JacksonObjectMapperProvider.get(system)
                 .create("swell-payload", Optional.of(format))
                 .registerModule(new SimpleModule("swell-payload") {

@@ -27,6 +27,7 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
      * @param request null if it has no parameters
      * @param needsRequest false if all parameters may be missing
      * @param response the elements of a stream
+     * @param forms how it takes and returns files; null from version 0.3
      */
     public record Method(
             String name,
@@ -35,7 +36,21 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
             ObjectNode response,
             boolean streams,
             boolean idempotent,
-            List<Declared> exceptions) {}
+            List<Declared> exceptions,
+            @Nullable Forms forms) {}
+
+    /**
+     * The other forms of a method's request and response.
+     *
+     * @param example a request that fits; null if the method has no parameters
+     * @param fields of a form; empty unless one of them is a file
+     * @param result whether the result or an element is a file
+     */
+    public record Forms(@Nullable JsonNode example, List<FormField> fields, BinaryKind result) {}
+
+    /** A field of a form, with an example of its JSON. For a file, schema and example do not apply. */
+    public record FormField(
+            String name, boolean isFile, boolean isList, boolean isRequired, ObjectNode schema, JsonNode example) {}
 
     /**
      * An exception that a method declares, and that is an answer.
@@ -50,7 +65,7 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
     }
 
     public JsonCall.Reply asReply() {
-        return new JsonCall.Reply(JSON.valueToTree(this).toString(), "");
+        return JsonCall.Reply.of(JSON.valueToTree(this).toString());
     }
 
     /** Empty for a refusal, and for the examples that a replica of version 0.2 answers with. */

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * A {@link JsonCall} for one method, answered with a {@link JsonCall.Reply}. It is a class of its own so that older replicas
  * refuse it: they would ignore a new field, and run their handler.
  */
-public record JsonMethodCall(String method, JsonCall call) implements MethodCall {
+public record JsonMethodCall(String method, JsonCall call) implements MethodCall, Declinable {
 
     /** The rule for names, as error messages state it. Names appear in logs and spans. */
     public static final String RULE = "must be named with 1 to 128 letters, digits, _ or $";
@@ -16,6 +16,11 @@ public record JsonMethodCall(String method, JsonCall call) implements MethodCall
 
     public static boolean isName(String method) {
         return NAME.matcher(method).matches();
+    }
+
+    @Override
+    public boolean isDeclinedBy(Object response) {
+        return call.isDeclinedBy(response);
     }
 
     /** The request for a method; the call itself if the name is empty. */

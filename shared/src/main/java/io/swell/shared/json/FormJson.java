@@ -1,0 +1,154 @@
+package io.swell.shared.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.service.BinaryKind;
+import io.swell.shared.protocol.service.Upload.Item;
+import io.swell.value.Blob;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an {@link Upload} into the JSON that a caller could have sent in its place, so that both are read and refused by the same
+ * rules. Files stay beside the text. For one upload.
+ */
+final class FormJson {
+
+    /** A parameter, or a property of the only parameter: what a field of a form is assigned to. */
+    record Slot(String name, JavaType declared, boolean isRequired, Constraints constraints) {
+
+        JavaType type() {
+            return declared.isReferenceType() ? declared.getContentType() : declared;
+        }
+
+        boolean isList() {
+            return (type().isCollectionLikeType() || type().isArrayType()) && kindOf(type()) == BinaryKind.NONE;
+        }
+
+        JavaType element() {
+            return isList() ? type().getContentType() : type();
+        }
+
+        boolean isFile() {
+            return kindOf(element()) != BinaryKind.NONE;
+        }
+    }
+
+    private final PayloadJson json;
+    private final List<Slot> slots;
+    private final List<byte[]> files = new ArrayList<>();
+
+    FormJson(PayloadJson json, List<Slot> slots) {
+        this.json = json;
+        this.slots = slots;
+    }
+
+    private static BinaryKind kindOf(JavaType type) {
+        return BinaryKind.of(type.getRawClass());
+    }
+
+    /** The files to which the text refers. */
+    List<byte[]> files() {
+        return files;
+    }
+
+    /** The value of the only slot, whatever the names of the fields. */
+    String value(List<Item> items) {
+        return Objects.requireNonNullElse(valueOf(slots.get(0), items), "null");
+    }
+
+    /** An object with a member for each name. An item without a name belongs to the only slot for files. */
+    String object(List<Item> items) {
+        Map<String, List<Item>> byName = new LinkedHashMap<>();
+        for (Item item : items) {
+            String name = item.name().isEmpty()
+                    ? slots.stream()
+                            .filter(Slot::isFile)
+                            .findFirst()
+                            .map(Slot::name)
+                            .orElse("")
+                    : item.name();
+            byName.computeIfAbsent(name, it -> new ArrayList<>()).add(item);
+        }
+        StringJoiner members = new StringJoiner(",", "{", "}");
+        byName.forEach((name, given) -> {
+            Optional<Slot> slot =
+                    slots.stream().filter(it -> it.name().equals(name)).findAny();
+            String value = slot.isPresent() ? valueOf(slot.get(), given) : "null"; // the reader names the known fields
+            if (value != null) {
+                members.add(quoted(name) + ":" + value);
+            }
+        });
+        return members.toString();
+    }
+
+    /** Null if all its fields were left empty. */
+    private @Nullable String valueOf(Slot slot, List<Item> given) {
+        List<Item> items =
+                given.stream().filter(item -> !isLeftEmpty(item, slot)).toList();
+        if (items.isEmpty()) {
+            return null;
+        } else if (!slot.isList() && items.size() > 1) {
+            throw BadInput.of(slot.name(), "must be given once", items.size() + " times");
+        }
+        List<String> values = items.stream()
+                .map(item -> slot.isFile() ? file(item, slot) : text(item, slot))
+                .toList();
+        boolean isWhole = !slot.isList()
+                || (values.size() == 1 && values.get(0).stripLeading().startsWith("["));
+        return isWhole ? values.get(0) : "[" + String.join(",", values) + "]";
+    }
+
+    /** A browser also sends the inputs that have not been filled in. */
+    private static boolean isLeftEmpty(Item item, Slot slot) {
+        return item.bytes().length == 0
+                && item.fileName().isEmpty()
+                && !item.name().isEmpty()
+                && !slot.element().hasRawClass(String.class);
+    }
+
+    private String file(Item item, Slot slot) {
+        String bytes = BinaryJson.placeOfFile(files.size());
+        files.add(item.bytes());
+        return kindOf(slot.element()) == BinaryKind.BYTES
+                ? bytes
+                : "{\"bytes\":%s,\"mediaType\":%s,\"fileName\":%s}"
+                        .formatted(
+                                bytes,
+                                quoted(item.mediaType().isEmpty() ? Blob.ANY_TYPE : item.mediaType()),
+                                quoted(item.fileName()));
+    }
+
+    /** Text needs no quotes in a form, so it is JSON only if it says so, or if its slot is not for text and it is well-formed. */
+    private String text(Item item, Slot slot) {
+        String text;
+        try {
+            text = UTF_8.newDecoder().decode(ByteBuffer.wrap(item.bytes())).toString();
+        } catch (CharacterCodingException e) {
+            throw BadInput.of(slot.name(), "must be text in UTF-8", item.bytes().length + " other bytes");
+        }
+        JavaType type = slot.element();
+        boolean isForText = type.isTypeOrSubTypeOf(CharSequence.class) || type.isEnumType();
+        if ((!isForText || item.mediaType().startsWith("application/json"))
+                && json.whyNotJson(text).isEmpty()) {
+            return text;
+        }
+        boolean isCheckbox = text.equals("on") && (type.hasRawClass(boolean.class) || type.hasRawClass(Boolean.class));
+        return isCheckbox ? "true" : quoted(text);
+    }
+
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+}
