@@ -57,8 +57,6 @@
     <hikari.version>6.3.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.1.1</kafka.version>
-    <!-- The last Pekko whose test kit is served. All parts of Pekko must have one version, so tests run with this one. -->
-    <pekko-tests.version>1.7.0</pekko-tests.version>
     <reactor.version>3.7.19</reactor.version>
     <guava.version>33.7.2-jre</guava.version>
     <protobuf.version>4.32.1</protobuf.version>
@@ -417,6 +415,7 @@
       </build>
     </profile>
     <profile>
+      <!-- All parts of Pekko must have one version, so tests run with that of its test kit. -->
       <id>pekko-with-tests</id>
       <activation>
         <property><name>skipTests</name><value>!true</value></property>
@@ -424,28 +423,8 @@
         <file><exists>${basedir}/pom.xml</exists></file>
       </activation>
       <properties>
-        <pekko.version>${pekko-tests.version}</pekko.version>
+        <pekko.version>${pekko-bom.version}</pekko.version>
       </properties>
-    </profile>
-    <profile>
-      <id>pekko-without-tests</id>
-      <activation>
-        <property><name>skipTests</name><value>true</value></property>
-      </activation>
-      <dependencyManagement>
-        <dependencies>
-          <dependency>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
-            <version>${pekko-tests.version}</version>
-          </dependency>
-          <dependency>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-testkit_${scala.binary}</artifactId>
-            <version>${pekko-tests.version}</version>
-          </dependency>
-        </dependencies>
-      </dependencyManagement>
     </profile>
     <profile>
       <!-- What CI runs: all tests with Akka, and with Pekko those that can differ. -->

@@ -17,6 +17,7 @@
     <db-scheduler.version>15.6.0</db-scheduler.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <pekko.version>${pekko-node.version}</pekko.version>
+    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>

@@ -20,14 +20,17 @@
     <scala.binary>2.13</scala.binary>
     <!-- The last Akka whose Change Date to Apache-2.0 has passed, and the last Akka HTTP for it (NOTICE). -->
     <akka.version>2.8.5</akka.version>
+    <akka-bom.version>${akka.version}</akka-bom.version>
     <akka-http.version>10.5.3</akka-http.version>
     <!-- The last one that is wholly served, and Apache-2.0 as well by now; its nodes find each other without seed nodes. -->
     <akka-management.version>1.4.0</akka-management.version>
-    <!-- The build for Pekko has these in place of the three above. -->
+    <!-- The build for Pekko has these in place of those above. -->
     <pekko.version>1.7.1</pekko.version>
+    <!-- The last Pekko whose BOM and test kit are served. -->
+    <pekko-bom.version>1.7.0</pekko-bom.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
-    <!-- For `swell node`: all parts of Pekko must have one version, and discovery is wholly served up to these. -->
+    <!-- For modules that test discovery: all parts of Pekko must have one version, and test kit and discovery are both served for these. -->
     <pekko-node.version>1.2.1</pekko-node.version>
     <pekko-node-http.version>1.3.0</pekko-node-http.version>
     <jackson.version>2.23.1</jackson.version>
@@ -197,10 +200,28 @@
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
       </dependency>
+      <!-- The parts that Swell brings. For Pekko they are newer than the BOM below. -->
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-sharding_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-tools_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-coordination_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-discovery_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-distributed-data_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-pki_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-protobuf-v3_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-remote_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-serialization-jackson_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-slf4j_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
+      <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_${scala.binary}</artifactId><version>${akka.version}</version></dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-bom_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
+        <version>${akka-bom.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -13,6 +13,7 @@
   <properties>
     <module.name>io.swell.kubernetes</module.name>
     <pekko.version>${pekko-node.version}</pekko.version>
+    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
@@ -23,6 +24,25 @@
     <dependency>
       <groupId>com.lightbend.akka.management</groupId>
       <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
+      <!-- It names older versions, which an application without the BOM would get. All parts of Akka must have one version. -->
+      <exclusions>
+        <exclusion><groupId>com.typesafe.akka</groupId><artifactId>akka-actor_${scala.binary}</artifactId></exclusion>
+        <exclusion><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster_${scala.binary}</artifactId></exclusion>
+        <exclusion><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_${scala.binary}</artifactId></exclusion>
+        <exclusion><groupId>com.typesafe.akka</groupId><artifactId>akka-http-core_${scala.binary}</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-discovery_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-http_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-http-spray-json_${scala.binary}</artifactId>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
