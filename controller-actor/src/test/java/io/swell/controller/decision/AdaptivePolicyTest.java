@@ -39,7 +39,7 @@ class AdaptivePolicyTest {
         assertThat(timeline.state().target()).isBetween(8, 13);
         assertThat(DecisionText.of(timeline.state().explain()))
                 .contains("policy adaptive wants ")
-                .contains("sized for 40 requests");
+                .contains("sized for 40 concurrent requests");
     }
 
     @Test

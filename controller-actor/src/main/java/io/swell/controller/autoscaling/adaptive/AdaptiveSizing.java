@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Sizes one deployment for a promise: at most a stated share of requests waits longer than a stated time. Five candidates
@@ -23,26 +24,20 @@ import java.util.Objects;
  *
  * <p>Finer steps of h would favour candidates that were merely lucky.
  *
- * <p>The candidates are cautious: on a smooth load they use a few hundredths of the {@link Allowance}. While less than 80 % of it is
- * spent, the slots are therefore at most {@code O + 3 u √O}, where O is the {@link OfferedLoad} and u the spent part of those 80 %.
- * Late requests raise this reserve and their absence lowers it, so it settles at what the load and the start of a node require.
+ * <p>The candidates are cautious, so a {@link SmallReserve} limits their replicas where few requests really are late.
  */
 public final class AdaptiveSizing {
 
     /** Changes with the layout of {@link #save}. */
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
 
-    /** Of version 0.3: the same without the allowance at its end. */
-    private static final int FORMAT_WITHOUT_ALLOWANCE = 2;
+    /** Of version 0.3. */
+    private static final int OLDEST_FORMAT = 2;
 
-    /** From this share of the allowance on, only the candidates count. The rest is left for surprises. */
-    private static final double SPENDABLE = 0.8;
-
-    /** The reserve just before that, in standard deviations of independent requests. */
-    private static final double MOST_DEVIATIONS = 3;
-
-    /** Nothing is spent before the load was seen for so long, and then gradually. */
-    private static final double PROOF_SECONDS = 7_200;
+    /** By format from the oldest on, the bytes that it lacks at the end of the present one. */
+    private static final int[] MISSING_BYTES = {
+        Allowance.SAVED_BYTES + SmallReserve.SUSPENSION_BYTES, SmallReserve.SUSPENSION_BYTES, 0
+    };
 
     /** For everything learned. Two hours make no difference. */
     private static final double MEMORY_SECONDS = 3_600;
@@ -67,10 +62,9 @@ public final class AdaptiveSizing {
     private static final int MOST_SAVED_BYTES = 300;
 
     private final double promisedShare;
-    private final int settings;
-    private final int settingsWithoutAllowance;
+    private final IntUnaryOperator settingsOfFormat;
     private final Allowance allowance;
-    private final OfferedLoad offered = new OfferedLoad();
+    private final SmallReserve smallReserve;
     private final Demand demand = new Demand();
     private final ColdStart coldStart = new ColdStart();
     private final Forecast forecast = new Forecast();
@@ -81,6 +75,7 @@ public final class AdaptiveSizing {
     private final int warmReplicas;
     private final SteadyTarget target;
     private Candidate followed;
+    private boolean isLimited;
     private double now;
     private double partAge;
     private double choiceAge;
@@ -98,13 +93,12 @@ public final class AdaptiveSizing {
      */
     public AdaptiveSizing(double promisedSeconds, double promisedShare, int slots, int maxReplicas, int replicas) {
         this.promisedShare = promisedShare;
-        this.settings = Objects.hash(FORMAT, promisedSeconds, promisedShare, slots, maxReplicas);
-        this.settingsWithoutAllowance =
-                Objects.hash(FORMAT_WITHOUT_ALLOWANCE, promisedSeconds, promisedShare, slots, maxReplicas);
+        this.settingsOfFormat = format -> Objects.hash(format, promisedSeconds, promisedShare, slots, maxReplicas);
         this.allowance = new Allowance(promisedShare);
         this.sizing = new Sizing(slots, maxReplicas, promisedSeconds, demand, coldStart);
         this.warmReplicas = Math.max(1, Math.min(maxReplicas, replicas));
         this.target = new SteadyTarget(warmReplicas);
+        this.smallReserve = new SmallReserve(allowance, demand, sizing, warmReplicas);
         this.candidates = new Candidate[] {
             candidate(soon, 0), candidate(soon, 1), candidate(soon, 2), candidate(ofHour, 0), candidate(ofHour, 1)
         };
@@ -112,7 +106,7 @@ public final class AdaptiveSizing {
     }
 
     private Candidate candidate(Peak peak, int errors) {
-        return new Candidate(peak, errors, demand, forecast, sizing, warmReplicas);
+        return new Candidate(peak, level -> errors * forecast.usualError(level), demand, sizing, warmReplicas);
     }
 
     /**
@@ -131,8 +125,8 @@ public final class AdaptiveSizing {
         coldStart.observe(interval, now);
         demand.observe(interval, kept);
         forecast.observe(demand.inService(), interval.seconds(), now, kept, coldStart.seconds());
-        offered.observe(interval, demand.serviceSeconds());
         allowance.observe(interval);
+        smallReserve.observe(interval, now, demand.serviceSeconds(), coldStart.seconds());
         soon.observe(forecast.expected(), interval.seconds());
         ofHour.observe(forecast.moment(), interval.seconds());
         if (ofHour.highest() == 0) {
@@ -141,21 +135,16 @@ public final class AdaptiveSizing {
         boolean isWarmingUp = now < Math.max(WARM_UP_SECONDS, coldStart.seconds());
         int fewest = isWarmingUp ? warmReplicas : 1;
         play(interval, fewest, kept);
+        smallReserve.judge(now, late, promisedShare * arrivals);
         choiceAge = isWarmingUp ? 0 : choiceAge + interval.seconds();
         if (choiceAge >= CHOICE_SECONDS) {
             choiceAge = 0;
             followed = choose();
         }
-        int wanted = sizing.replicas(level(), interval.waitingNow(), Math.max(1, interval.replicas()));
-        return target.move(Math.max(fewest, wanted), now);
-    }
-
-    /** Requests to have slots for. */
-    private double level() {
-        double spent = Math.max(allowance.spent() / SPENDABLE, PROOF_SECONDS / now);
-        return spent < 1
-                ? Math.min(followed.level(), offered.level() + MOST_DEVIATIONS * spent * Math.sqrt(offered.level()))
-                : followed.level();
+        int wanted = sizing.replicas(followed.level(), interval.waitingNow(), Math.max(1, interval.replicas()));
+        int cautious = target.move(Math.max(fewest, wanted), now);
+        isLimited = smallReserve.limit(now) < cautious;
+        return isLimited ? smallReserve.limit(now) : cautious;
     }
 
     /** How the promise is broken, in words; empty while it is kept, and in the first hour, which a single cold start can dominate. */
@@ -170,6 +159,7 @@ public final class AdaptiveSizing {
         for (Candidate each : candidates) {
             each.observe(interval, now, fewest, beginsPart, kept);
         }
+        smallReserve.largest().observe(interval, now, fewest, beginsPart, kept);
         seconds = seconds * kept + interval.seconds();
         arrivals = arrivals * kept + interval.arrivals();
         late = late * kept + interval.late();
@@ -204,17 +194,16 @@ public final class AdaptiveSizing {
      * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
      */
     public String sentence() {
-        double level = level();
-        boolean isSpending = level < followed.level();
+        double level = isLimited ? smallReserve.slots() : followed.level();
         long reserve = Math.round(level)
-                - Math.round(isSpending ? offered.level() : followed.peak().highest());
+                - Math.round(isLimited ? smallReserve.load() : followed.peak().highest());
         String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
         return String.format(
                 Locale.ROOT,
                 "sized for %.0f concurrent %s, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
                 level,
                 Math.round(level) == 1 ? "request" : "requests",
-                isSpending ? "load of the last 2 min" : peak,
+                isLimited ? "load of the last 2 min" : peak,
                 reserve > 0 ? " plus a reserve of " + reserve : "",
                 coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
@@ -223,12 +212,12 @@ public final class AdaptiveSizing {
                 100 * promisedShare);
     }
 
-    /** State from which another instance continues, some 180 bytes: a checksum, then {@link #write}. */
+    /** State from which another instance continues, some 200 bytes: a checksum, then {@link #write}. */
     public byte[] save() {
         ByteBuffer out = ByteBuffer.allocate(MOST_SAVED_BYTES).position(Integer.BYTES);
         write(out);
         byte[] saved = Arrays.copyOf(out.array(), out.position());
-        ByteBuffer.wrap(saved).putInt(checksum(settings, saved));
+        ByteBuffer.wrap(saved).putInt(checksum(FORMAT, saved));
         return saved;
     }
 
@@ -244,11 +233,13 @@ public final class AdaptiveSizing {
             each.save(out);
         }
         allowance.save(out);
+        smallReserve.saveSuspension(out);
     }
 
     /** Covers the settings too: what was learned for another promise or other replicas does not fit. */
-    private static int checksum(int settings, byte[] saved) {
-        return 31 * settings + Arrays.hashCode(Arrays.copyOfRange(saved, Integer.BYTES, saved.length));
+    private int checksum(int format, byte[] saved) {
+        return 31 * settingsOfFormat.applyAsInt(format)
+                + Arrays.hashCode(Arrays.copyOfRange(saved, Integer.BYTES, saved.length));
     }
 
     /**
@@ -257,11 +248,7 @@ public final class AdaptiveSizing {
      * @return false if it is damaged or was saved for other settings; then nothing has changed
      */
     public boolean restore(byte[] saved) {
-        int length = save().length;
-        boolean hasAllowance = saved.length == length;
-        if ((!hasAllowance && saved.length != length - Allowance.SAVED_BYTES)
-                || ByteBuffer.wrap(saved).getInt()
-                        != checksum(hasAllowance ? settings : settingsWithoutAllowance, saved)) {
+        if (!isReadable(saved)) {
             return false;
         }
         ByteBuffer in = ByteBuffer.wrap(saved).position(Integer.BYTES);
@@ -278,15 +265,29 @@ public final class AdaptiveSizing {
         for (Candidate each : candidates) {
             each.restore(in);
         }
-        if (hasAllowance) {
+        if (in.hasRemaining()) {
             allowance.restore(in);
         }
+        if (in.hasRemaining()) {
+            smallReserve.restoreSuspension(in);
+        }
         return true;
+    }
+
+    private boolean isReadable(byte[] saved) {
+        int missing = save().length - saved.length;
+        for (int format = OLDEST_FORMAT; format <= FORMAT; format++) {
+            if (missing == MISSING_BYTES[format - OLDEST_FORMAT]) {
+                return ByteBuffer.wrap(saved).getInt() == checksum(format, saved);
+            }
+        }
+        return false;
     }
 
     /** Something else chose the number of replicas meanwhile, such as an operator or another controller. */
     public void continueFrom(int replicas) {
         target.continueFrom(replicas, now);
+        smallReserve.continueFrom(replicas, now);
         for (Candidate each : candidates) {
             each.continueFrom(replicas, now);
         }

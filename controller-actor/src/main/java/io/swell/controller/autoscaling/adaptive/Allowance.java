@@ -15,7 +15,7 @@ final class Allowance {
     private static final double RECENT_SECONDS = 10_800;
 
     /** So few late requests may be chance. A deployment with few requests can therefore neither prove nor break much. */
-    private static final double BY_CHANCE = 10;
+    static final double BY_CHANCE = 10;
 
     private final double promisedShare;
     private double arrivals;
@@ -36,10 +36,14 @@ final class Allowance {
         recentLate = recentLate * kept + interval.late();
     }
 
-    /** The share that is used up, of the day or of the last hours, whichever is more. Infinite without requests. */
-    double spent() {
-        double recent = recentArrivals > 0 ? recentLate / recentArrivals : 0;
-        return Math.max((late + BY_CHANCE) / arrivals, recent) / promisedShare;
+    /** The share of the day's allowance that is used up. Infinite without requests. */
+    double spentOfDay() {
+        return (late + BY_CHANCE) / arrivals / promisedShare;
+    }
+
+    /** The same of the last hours, and 0 without requests. */
+    double spentRecently() {
+        return recentArrivals > 0 ? recentLate / recentArrivals / promisedShare : 0;
     }
 
     /** How the promise is broken, in words; empty while it is kept. */

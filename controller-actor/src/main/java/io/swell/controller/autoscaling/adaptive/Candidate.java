@@ -1,6 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
 import java.nio.ByteBuffer;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * One way to size, simulated with the real load: its replicas with their cold starts, its backlog, its late requests, its
@@ -14,10 +15,11 @@ import java.nio.ByteBuffer;
  */
 final class Candidate {
 
+    static final int SAVED_BYTES = 3 * Float.BYTES;
+
     private final Peak peak;
-    private final int errors;
+    private final DoubleUnaryOperator reserve;
     private final Demand demand;
-    private final Forecast forecast;
     private final Sizing sizing;
     private final SteadyTarget target;
     private int least;
@@ -28,13 +30,12 @@ final class Candidate {
 
     /**
      * @param peak highest number of requests it has slots for
-     * @param errors how many usual errors of the forecast it adds
+     * @param reserve gives the slots that it adds to that number
      */
-    Candidate(Peak peak, int errors, Demand demand, Forecast forecast, Sizing sizing, int replicas) {
+    Candidate(Peak peak, DoubleUnaryOperator reserve, Demand demand, Sizing sizing, int replicas) {
         this.peak = peak;
-        this.errors = errors;
+        this.reserve = reserve;
         this.demand = demand;
-        this.forecast = forecast;
         this.sizing = sizing;
         this.target = new SteadyTarget(replicas);
         this.least = replicas;
@@ -64,7 +65,7 @@ final class Candidate {
     /** Requests it has slots for. */
     double level() {
         double highest = peak.highest();
-        return highest + errors * forecast.usualError(highest);
+        return highest + reserve.applyAsDouble(highest);
     }
 
     Peak peak() {

@@ -40,9 +40,17 @@ final class Sizing {
         if (isLate(waiting, ready)) {
             double spare = Math.max(0, replicas * slots - demand.inService());
             double left = Math.max(0, waiting * demand.serviceSeconds() - spare * coldStart.seconds());
-            double drainSeconds = Math.max(SHORTEST_DRAIN_SECONDS, coldStart.seconds());
-            replicas += WholeReplicas.up(left / drainSeconds / slots);
+            replicas += WholeReplicas.up(left / drainSeconds() / slots);
         }
         return (int) Math.max(1, Math.min(maxReplicas, replicas));
+    }
+
+    /** Slots that serve so many waiting requests within one cold start. */
+    double slotsToDrain(double waiting) {
+        return waiting * demand.serviceSeconds() / drainSeconds();
+    }
+
+    private double drainSeconds() {
+        return Math.max(SHORTEST_DRAIN_SECONDS, coldStart.seconds());
     }
 }

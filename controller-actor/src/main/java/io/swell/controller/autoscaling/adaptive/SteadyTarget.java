@@ -7,7 +7,7 @@ package io.swell.controller.autoscaling.adaptive;
 final class SteadyTarget {
 
     /** Two changes of opposite direction within this time are a reversal. */
-    private static final double REVERSAL_SECONDS = 300;
+    static final double REVERSAL_SECONDS = 300;
 
     /** Leaves room for ten reversals an hour, half of them rises. */
     private static final double BETWEEN_REVERSALS_SECONDS = 600;

@@ -46,12 +46,45 @@ class SpendingTest {
     }
 
     @Test
+    void theSmallReserveSurvivesAFailOverAfterFiveMinutesWithTheAdoptedReplicas() {
+        play(12, 0);
+        int lean = replicas;
+        byte[] saved = sizing.save();
+        sizing = fresh();
+        sizing.restore(saved);
+        sizing.continueFrom(lean + 5);
+
+        play(4 / 60.0, 0);
+        assertThat(replicas).isEqualTo(lean + 5);
+
+        play(4 / 60.0, 0);
+        assertThat(replicas).isLessThanOrEqualTo(lean);
+    }
+
+    @Test
+    void continuesFromTheStateOfFormat3() {
+        play(3, 0.05);
+        byte[] old = inFormat(3, SmallReserve.SUSPENSION_BYTES);
+        AdaptiveSizing successor = fresh();
+
+        assertThat(successor.restore(old)).isTrue();
+
+        assertThat(successor.breach()).isNotEmpty().isEqualTo(sizing.breach());
+    }
+
+    /** Older formats lack bytes at the end, and have their own number in the checksum. */
+    private byte[] inFormat(int format, int missingBytes) {
+        byte[] saved = sizing.save();
+        byte[] old = Arrays.copyOf(saved, saved.length - missingBytes);
+        int content = Arrays.hashCode(Arrays.copyOfRange(old, Integer.BYTES, old.length));
+        ByteBuffer.wrap(old).putInt(31 * Objects.hash(format, 1.0, 0.01, 1, 1_000) + content);
+        return old;
+    }
+
+    @Test
     void continuesFromTheStateOfVersion03() {
         play(3, 0.05);
-        byte[] saved = sizing.save();
-        byte[] old = Arrays.copyOf(saved, saved.length - Allowance.SAVED_BYTES);
-        int content = Arrays.hashCode(Arrays.copyOfRange(old, Integer.BYTES, old.length));
-        ByteBuffer.wrap(old).putInt(31 * Objects.hash(2, 1.0, 0.01, 1, 1_000) + content);
+        byte[] old = inFormat(2, Allowance.SAVED_BYTES + SmallReserve.SUSPENSION_BYTES);
         sizing = fresh();
 
         assertThat(sizing.restore(old)).isTrue();
