@@ -258,7 +258,6 @@ final class SimulateCommand extends Subcommand {
         flags.require(deployment == null, "--deployment", rule, "given");
         flags.require(bottleneck == null, "--bottleneck", rule, "given");
         flags.require(policies.isEmpty(), "--policy", rule + " (try --set policy=NAME)", "given");
-        flags.require(html == null, "--html", rule, "given");
         flags.require(!bound, "--bound", rule, "given");
         flags.require(!sweep, "--sweep", rule, "given");
     }
@@ -283,6 +282,9 @@ final class SimulateCommand extends Subcommand {
         report.lines().forEach(streams().out()::println);
         if (json != null) {
             report.write(json);
+        }
+        if (html != null) {
+            Page.write(html, config, report);
         }
     }
 

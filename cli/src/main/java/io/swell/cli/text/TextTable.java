@@ -50,11 +50,24 @@ public final class TextTable {
                         || rows.stream().anyMatch(row -> !EMPTY.contains(row.get(column))))
                 .boxed()
                 .toList();
-        TextTable shorter = new TextTable(kept.stream()
-                .map(column -> (right.get(column) ? ">" : "") + headings.get(column))
-                .toArray(String[]::new));
+        TextTable shorter = new TextTable(kept.stream().map(this::markedHeading).toArray(String[]::new));
         rows.forEach(row -> shorter.row(kept.stream().map(row::get).toArray()));
         return shorter;
+    }
+
+    /** The opposite of {@link #ofRows}. */
+    public List<List<String>> toRows() {
+        List<List<String>> all = new ArrayList<>(rows);
+        all.add(
+                0,
+                IntStream.range(0, headings.size())
+                        .mapToObj(this::markedHeading)
+                        .toList());
+        return all;
+    }
+
+    private String markedHeading(int column) {
+        return (right.get(column) ? ">" : "") + headings.get(column);
     }
 
     /** The headings, then the rows. */

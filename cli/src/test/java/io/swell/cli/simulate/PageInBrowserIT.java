@@ -3,6 +3,7 @@ package io.swell.cli.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.testsupport.Browser;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -38,6 +39,14 @@ class PageInBrowserIT {
                             .asInt())
                     .isEqualTo(5);
             assertThat(browser.evaluate("document.body.textContent").asText()).contains("needed if nobody waited");
+
+            browser.visit(SimulatedPage.ofPool(Files.createDirectory(folder.resolve("pool")), "pool.conf")
+                    .toUri());
+
+            browser.await(
+                    "the plot of nodes with all fleets and the work",
+                    Duration.ofSeconds(60),
+                    "document.querySelectorAll('#nodes .u-series').length === 6");
             assertThat(browser.errors()).isEmpty();
         }
     }

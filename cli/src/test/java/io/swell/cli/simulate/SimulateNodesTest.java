@@ -142,6 +142,14 @@ class SimulateNodesTest {
     }
 
     @Test
+    void writesThePageOfAllFleets() throws IOException {
+        assertThat(Files.readString(SimulatedPage.ofPool(folder, "a&b.conf")))
+                .contains("<h1>a&amp;b.conf</h1>", "Kubernetes, tuned</td>", "<td>reserve of the replicas</td>")
+                .contains("<p>Swell is not the cheapest", "<td>web</td><td class=\"number\">60</td>")
+                .contains("{\"name\":\"smallest fixed fleet\",\"nodes\":[1.0,");
+    }
+
+    @Test
     void refusesLoadThatCannotBePlayed() throws IOException {
         Path load = load("web", 10, 1);
 
@@ -153,7 +161,7 @@ class SimulateNodesTest {
         assertThat(simulate("--node-start 2h", "web=" + load).refusal()).contains("start-timeout");
         assertThat(simulate("--node-start 5s --set resources.cpu=3", "web=" + load)
                         .refusal())
-                .contains("room for a replica of web");
+                .contains("capacity for a replica of web");
     }
 
     @Test

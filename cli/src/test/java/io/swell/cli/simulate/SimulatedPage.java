@@ -33,4 +33,19 @@ final class SimulatedPage {
         CommandRun.of(line, "--config", config, "--trace", load, "--html", page).output();
         return page;
     }
+
+    /** Simulates a minute of one request a second on a node pool, and writes the page. */
+    static Path ofPool(Path folder, String configName) throws IOException {
+        Path page = folder.resolve("page.html");
+        Path config = Files.writeString(
+                folder.resolve(configName),
+                """
+                swell.node-pools.general { resources.cpu = 2, max-nodes = 9 }
+                swell.deployments.web.autoscaling { min-replicas = 1, max-replicas = 9, slo.wait = 1s }
+                """);
+        Path load = Files.writeString(folder.resolve("web.csv"), "second,requests\n0,30\n30,30\n");
+        String line = "simulate --service lognormal:mean=1s,cv=1 --cold-start 1s --node-start 10s";
+        CommandRun.of(line, "--config", config, "--trace", load, "--html", page).output();
+        return page;
+    }
 }

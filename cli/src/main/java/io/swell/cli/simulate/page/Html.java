@@ -1,6 +1,7 @@
 package io.swell.cli.simulate.page;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Escapes text for HTML. */
 final class Html {
@@ -13,6 +14,10 @@ final class Html {
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;")
                 .replace("'", "&#39;");
+    }
+
+    static String paragraphs(List<String> texts) {
+        return texts.stream().map(text -> "<p>" + escape(text) + "</p>\n").collect(Collectors.joining());
     }
 
     /** JSON within an element {@code script}: only strings can hold a {@code <}, and there it may be written so. */

@@ -16,7 +16,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-/** The data of the plots of a page. Times are seconds, columns are by bucket; {@code page.js} reads it. */
+/** The data of the plots of a page. Times are seconds, columns are by bucket; {@code deployment.js} reads it. */
 final class PageData {
 
     private final Report report;

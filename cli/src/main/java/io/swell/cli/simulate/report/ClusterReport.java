@@ -2,6 +2,7 @@ package io.swell.cli.simulate.report;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.cli.text.CostText;
 import io.swell.cli.text.Figures;
@@ -46,11 +47,22 @@ public final class ClusterReport {
     }
 
     public List<String> lines() {
-        List<String> lines = new ArrayList<>(deployments());
+        List<String> lines = new ArrayList<>(deployments().lines());
         lines.add("");
         lines.addAll(NodeChart.lines(outcome.nodes(), costs.workOverTime(), outcome.seconds()));
         lines.add("");
-        lines.addAll(uses());
+        lines.addAll(uses().lines());
+        lines.addAll(pools());
+        lines.add("");
+        lines.addAll(comparison().lines());
+        lines.add("");
+        lines.addAll(conclusions());
+        return lines;
+    }
+
+    /** Sentences on what each pool has cost, and on what kept it from its size. */
+    public List<String> pools() {
+        List<String> lines = new ArrayList<>();
         outcome.pools()
                 .forEach((name, usage) -> lines.add("pool " + name + ": " + CostText.paid(usage) + ", at most "
                         + CostText.nodes(usage.peakNodes())));
@@ -60,14 +72,16 @@ public final class ClusterReport {
                         lines.add(Figures.ratio(sum(usage -> usage.paid().nodeSeconds()), packed)
                                 + " times the node-hours of the targets, perfectly packed"));
         outcome.troubles().forEach((name, trouble) -> lines.add("pool " + name + " was in trouble: " + trouble));
-        lines.add("");
-        lines.addAll(comparison());
-        lines.addAll(verdict());
-        lines.addAll(month());
         return lines;
     }
 
-    private List<String> deployments() {
+    /** Sentences on which fleet is the cheapest, and on the price of a month. */
+    public List<String> conclusions() {
+        return Stream.concat(verdict().stream(), month().stream()).toList();
+    }
+
+    /** Late requests, work and reserve of each deployment. */
+    public TextTable deployments() {
         TextTable table = new TextTable(
                 "deployment",
                 ">requests",
@@ -104,7 +118,7 @@ public final class ClusterReport {
                     hours(work()),
                     hours(reserve()));
         }
-        return table.lines();
+        return table;
     }
 
     private static String promise(Lateness lateness) {
@@ -141,7 +155,8 @@ public final class ClusterReport {
         return outcome.pools().values().stream().mapToDouble(part).sum();
     }
 
-    private List<String> uses() {
+    /** What Swell's node-hours were paid for. */
+    public TextTable uses() {
         TextTable table = new TextTable("paid for", ">node-hours", ">share");
         use(table, "work of the replicas", work());
         use(table, "reserve of the replicas", reserve());
@@ -151,7 +166,7 @@ public final class ClusterReport {
         use(table, "unusable capacity", sum(Usage::unusable));
         use(table, "controllers", costs.controllers().nodeSeconds());
         use(table, "total", costs.swell().bill().nodeSeconds());
-        return table.lines();
+        return table;
     }
 
     private void use(TextTable table, String use, double nodeSeconds) {
@@ -167,7 +182,8 @@ public final class ClusterReport {
         return Stream.concat(Stream.of(costs.swell()), costs.others().stream()).toList();
     }
 
-    private List<String> comparison() {
+    /** One row for each fleet, Swell first. */
+    public TextTable comparison() {
         TextTable table = new TextTable(
                 "", "", ">node-hours", ">price", ">of Swell", ">late", "promise", ">deployments that break it");
         for (FleetCost each : fleets()) {
@@ -186,7 +202,7 @@ public final class ClusterReport {
                                     + outcome.deployments().size()
                             : "-");
         }
-        return table.withoutEmptyColumns("price", "deployments that break it").lines();
+        return table.withoutEmptyColumns("price", "deployments that break it");
     }
 
     private static String name(Kind kind) {
@@ -203,7 +219,7 @@ public final class ClusterReport {
             return List.of();
         }
         boolean keeps = costs.swell().total().keepsPromise();
-        List<String> lines = new ArrayList<>(List.of(""));
+        List<String> lines = new ArrayList<>();
         lines.add(costs.bestOther()
                 .map(other -> verdict(other, keeps))
                 .orElse(keeps ? "Only Swell keeps the promise." : "None of them keeps the promise."));
@@ -266,6 +282,15 @@ public final class ClusterReport {
             case KUBERNETES_USUAL -> "kubernetesUsual";
             case KUBERNETES_TUNED -> "kubernetesTuned";
         };
+    }
+
+    /** The data of a plot: the nodes of each fleet in equal steps of time, in the order of {@link #comparison}. */
+    public ObjectNode nodesOverTime() {
+        ObjectNode json = Json.MAPPER.createObjectNode().put("seconds", outcome.seconds());
+        ArrayNode fleets = json.putPOJO("work", costs.workOverTime()).putArray("fleets");
+        fleets().forEach(each ->
+                fleets.addObject().put("name", name(each.kind())).putPOJO("nodes", each.nodes()));
+        return json;
     }
 
     /** The same figures as JSON. */
