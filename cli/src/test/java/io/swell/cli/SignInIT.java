@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,24 @@ class SignInIT {
     private static final String VIEWER = "fedcba9876543210fedcba9876543210";
     private static final String OTHER = "0123456789abcdef0123456789abcdef";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    public interface Numbers {
+        int one();
+
+        Stream<Integer> upTo(int last);
+    }
+
+    public static final class Counting implements Numbers {
+        @Override
+        public int one() {
+            return 1;
+        }
+
+        @Override
+        public Stream<Integer> upTo(int last) {
+            return IntStream.rangeClosed(1, last).boxed();
+        }
+    }
 
     @TempDir
     private Path folder;
@@ -90,6 +110,31 @@ class SignInIT {
                     "the response",
                     TIMEOUT,
                     "JSON.parse(document.querySelector('.call pre').textContent).serviceMicros === 42");
+
+            Swell.get(node)
+                    .deployments()
+                    .apply(
+                            "numbers",
+                            ConfigFactory.parseString(
+                                    "resources.cpu = 0.1, handler = \"" + Counting.class.getName() + "\""))
+                    .toCompletableFuture()
+                    .get(60, TimeUnit.SECONDS);
+            browser.evaluate("document.querySelector('dialog[open]').close()");
+            browser.visit(url.resolve("/#/deployments/numbers"));
+            browser.await(
+                    "the service",
+                    TIMEOUT,
+                    "document.querySelector('.call h2')?.textContent === 'Call numbers' && document.querySelector('.health')?.textContent.startsWith('1 of')");
+            browser.click("Call");
+            browser.await(
+                    "the methods", TIMEOUT, "document.querySelector('.call .problem').textContent.includes('upTo')");
+            browser.evaluate("document.querySelector('.call input').value = 'upTo'");
+            call(browser, "3");
+            browser.await(
+                    "the stream",
+                    TIMEOUT,
+                    "document.querySelector('.call pre').textContent.split(/\\s/).join('') === '123'");
+
         } finally {
             node.terminate();
             node.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);

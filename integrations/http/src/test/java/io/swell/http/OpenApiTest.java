@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -164,6 +166,28 @@ class OpenApiTest {
         JsonNode declared = response("/zoo/visit", 404, PROBLEM).at("/schema/anyOf/0");
         assertThat(declared.path("$ref").asText()).endsWith("NoSuchElementExceptionProblem");
         assertThat(errors(declared, problem)).isEmpty();
+    }
+
+    @Test
+    void eachExampleOfThePageReachesItsMethod() throws IOException {
+        List<MatchResult> commands = Pattern.compile("curl http://localhost(/zoo\\S+) .* -d '(.*)'")
+                .matcher(node.ask(Client.head("GET", "/")).body())
+                .results()
+                .toList();
+
+        assertThat(commands).extracting(it -> it.group(1)).contains("/zoo/times", "/zoo/meal", "/zoo/annotated");
+        for (MatchResult command : commands) {
+            Client.Response response = node.post(command.group(1), command.group(2));
+            assertThat(response.status() == 200 || response.body().contains("\"exception\""))
+                    .as("%s: %s", command.group(), response.body())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aWrongDateIsRefusedWithAnExampleInThePatternOfItsField() throws IOException {
+        node.post("/zoo/annotated", "{\"born\": \"2030-01-31\"}")
+                .isProblem(400, "request.born must be such as \"31.01.2030\"");
     }
 
     @Test

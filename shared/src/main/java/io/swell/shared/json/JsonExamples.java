@@ -3,37 +3,59 @@ package io.swell.shared.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import akka.util.ByteString;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.swell.shared.input.ShortText;
 import io.swell.value.Blob;
+import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.net.URL;
 import java.nio.ByteBuffer;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Currency;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -47,6 +69,8 @@ final class JsonExamples {
 
     private static final int LONGEST_IN_A_RULE = 200;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private static final OffsetDateTime NOON = OffsetDateTime.parse("2030-01-31T12:00:00Z");
 
     private static final Map<Class<?>, Object> VALUES = Map.ofEntries(
             Map.entry(String.class, "text"),
@@ -63,13 +87,27 @@ final class JsonExamples {
             Map.entry(JsonNode.class, Map.of()),
             Map.entry(UUID.class, "00000000-0000-4000-8000-000000000000"),
             Map.entry(URI.class, "https://example.com/"),
-            Map.entry(Duration.class, "PT1S"),
-            Map.entry(Instant.class, "2030-01-31T12:00:00Z"),
-            Map.entry(OffsetDateTime.class, "2030-01-31T12:00:00Z"),
-            Map.entry(ZonedDateTime.class, "2030-01-31T12:00:00Z"),
-            Map.entry(LocalDateTime.class, "2030-01-31T12:00:00"),
-            Map.entry(LocalDate.class, "2030-01-31"),
-            Map.entry(LocalTime.class, "12:00:00"));
+            Map.entry(URL.class, "https://example.com/"),
+            Map.entry(Locale.class, Locale.US),
+            Map.entry(Currency.class, "EUR"),
+            Map.entry(OptionalInt.class, 1),
+            Map.entry(OptionalLong.class, 1),
+            Map.entry(OptionalDouble.class, 1.5),
+            Map.entry(Duration.class, Duration.ofSeconds(1)),
+            Map.entry(Period.class, Period.ofDays(1)),
+            Map.entry(Date.class, Date.from(NOON.toInstant())),
+            Map.entry(Instant.class, NOON.toInstant()),
+            Map.entry(OffsetDateTime.class, NOON),
+            Map.entry(OffsetTime.class, NOON.toOffsetTime()),
+            Map.entry(ZonedDateTime.class, NOON.toZonedDateTime()),
+            Map.entry(ZoneId.class, "UTC"),
+            Map.entry(ZoneOffset.class, "+01:00"),
+            Map.entry(LocalDateTime.class, NOON.toLocalDateTime()),
+            Map.entry(LocalDate.class, NOON.toLocalDate()),
+            Map.entry(LocalTime.class, NOON.toLocalTime()),
+            Map.entry(Year.class, Year.from(NOON)),
+            Map.entry(YearMonth.class, YearMonth.from(NOON)),
+            Map.entry(MonthDay.class, MonthDay.from(NOON)));
 
     private final ObjectMapper mapper;
 
@@ -116,6 +154,24 @@ final class JsonExamples {
         return "must be such as " + ShortText.of(example.toString(), LONGEST_IN_A_RULE);
     }
 
+    /** The example for a field with {@code JsonFormat}, such as a date with a pattern; empty for other fields. */
+    Optional<JsonNode> formatted(BeanPropertyDefinition field) {
+        AnnotatedMember member = field.getPrimaryMember();
+        JavaType declared = field.getPrimaryType();
+        Object value = VALUES.get((declared.isReferenceType() ? declared.getContentType() : declared).getRawClass());
+        if (value == null || member == null || !member.hasAnnotation(JsonFormat.class)) {
+            return Optional.empty();
+        }
+        SerializerProvider provider = mapper.getSerializerProviderInstance();
+        BeanProperty property = new BeanProperty.Std(field.getFullName(), declared, null, member, field.getMetadata());
+        try (TokenBuffer written = new TokenBuffer(mapper, false)) {
+            provider.findPrimaryPropertySerializer(value.getClass(), property).serialize(value, written, provider);
+            return Optional.of(mapper.readTree(written.asParser()));
+        } catch (IOException | DateTimeException e) {
+            return Optional.empty(); // the pattern does not fit the type
+        }
+    }
+
     private Stream<JsonNode> constants(JavaType type) {
         return Arrays.stream(type.getRawClass().getEnumConstants()).map(mapper::valueToTree);
     }
@@ -135,9 +191,12 @@ final class JsonExamples {
     }
 
     private Optional<String> typeField(JavaType type) {
+        return typing(type).map(TypeSerializer::getPropertyName);
+    }
+
+    private Optional<TypeSerializer> typing(JavaType type) {
         try {
-            return Optional.ofNullable(mapper.getSerializerProviderInstance().findTypeSerializer(type))
-                    .map(TypeSerializer::getPropertyName);
+            return Optional.ofNullable(mapper.getSerializerProviderInstance().findTypeSerializer(type));
         } catch (JsonMappingException e) {
             return Optional.empty();
         }
@@ -211,13 +270,23 @@ final class JsonExamples {
                 return subtypes(type).stream()
                         .filter(subtype -> !subtype.getType().isEnum())
                         .findFirst()
-                        .flatMap(first -> typeField(type)
-                                .map(field -> withFields(
-                                        NODES.objectNode().put(field, first.getName()),
-                                        specialized(type, first.getType()))))
+                        .flatMap(first -> typing(type).map(typing -> named(first, type, typing)))
                         .orElse(NODES.nullNode());
             }
             return withFields(NODES.objectNode(), type);
+        }
+
+        /** A subtype, with its name where the base type wants it. */
+        private JsonNode named(NamedType subtype, JavaType base, TypeSerializer typing) {
+            JavaType type = specialized(base, subtype.getType());
+            if (typing.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT) {
+                return NODES.objectNode().set(subtype.getName(), withFields(NODES.objectNode(), type));
+            } else if (typing.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_ARRAY) {
+                return NODES.arrayNode().add(subtype.getName()).add(withFields(NODES.objectNode(), type));
+            }
+            String field = typing.getPropertyName(); // null if the fields tell the class
+            return withFields(
+                    field == null ? NODES.objectNode() : NODES.objectNode().put(field, subtype.getName()), type);
         }
 
         private JsonNode withFields(ObjectNode example, JavaType type) {
@@ -231,7 +300,8 @@ final class JsonExamples {
                             .filter(field -> !isRequest || field.couldDeserialize())
                             .forEach(field -> example.putIfAbsent(
                                     field.getName(),
-                                    Constraints.of(field.getPrimaryMember()).fit(value(field.getPrimaryType()))));
+                                    formatted(field).orElseGet(() -> Constraints.of(field.getPrimaryMember())
+                                            .fit(value(field.getPrimaryType())))));
             return example;
         }
     }

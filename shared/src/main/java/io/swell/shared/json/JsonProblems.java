@@ -7,13 +7,16 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.PropertyBindingException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.Failures;
@@ -114,13 +117,21 @@ final class JsonProblems {
                 failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
         StringBuilder path = new StringBuilder(root);
         Optional<JavaType> type = Optional.of(expected);
+        Optional<BeanPropertyDefinition> last = Optional.empty();
         for (JsonMappingException.Reference step : steps) {
             String field = step.getFieldName();
             path.append(field == null ? "[" + step.getIndex() + "]" : "." + ShortText.of(field, LONGEST_NAME));
+            last = type.flatMap(it -> fieldOf(it, step));
             type = type.flatMap(it -> partOf(it, step));
         }
+        String key = ShortText.of(path.toString(), LONGEST_PART);
+        String shown = valueAt(json, steps);
+        Optional<JsonNode> formatted =
+                failure instanceof InvalidFormatException ? last.flatMap(examples::formatted) : Optional.empty();
         return LogText.oneLine(
-                describe(failure, ShortText.of(path.toString(), LONGEST_PART), valueAt(json, steps), type));
+                formatted.isPresent()
+                        ? BadInput.describe(key, "must be such as " + formatted.get(), shown)
+                        : describe(failure, key, shown, type));
     }
 
     private String describe(Exception failure, String key, @Nullable String shown, Optional<JavaType> declared) {
@@ -179,10 +190,13 @@ final class JsonProblems {
         } else if (type.isContainerType()) {
             return Optional.of(type.getContentType());
         }
+        return fieldOf(type, step).map(BeanPropertyDefinition::getPrimaryType);
+    }
+
+    private Optional<BeanPropertyDefinition> fieldOf(JavaType type, JsonMappingException.Reference step) {
         try {
             return mapper.getSerializationConfig().introspect(type).findProperties().stream()
                     .filter(field -> field.getName().equals(step.getFieldName()))
-                    .map(field -> field.getPrimaryType())
                     .findFirst();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
