@@ -124,6 +124,19 @@ class SimulateNodesTest {
     }
 
     @Test
+    void quietDeploymentsShareANodeFromTheStartAndAreWarm() throws IOException {
+        JsonNode result = played(
+                "--node-start 60s --warm-replicas 1 --set resources.cpu=2"
+                        + " --set autoscaling.share-when-quiet=true --set autoscaling.min-replicas=0",
+                "web=" + load("web", 10, 1),
+                "api=" + load("api", 10, 1));
+
+        assertThat(result.at("/pools/general/peakNodes").asInt()).isEqualTo(1);
+        assertThat(result.at("/deployments/web/waitMax").asDouble()).isZero();
+        assertThat(result.at("/deployments/api/waitMax").asDouble()).isZero();
+    }
+
+    @Test
     void baselineChoosesWhatIsCompared() throws IOException {
         String load = "web=" + load("web", 10, 1);
 

@@ -88,13 +88,15 @@ public final class ClusterSimulation {
     private PlayedController.Platform warmPlatform() {
         PlayedController.Platform platform = new PlayedController.Platform();
         PlayedController earlier = new PlayedController(settings, deployments, platform, true);
-        deployments.forEach((id, played) -> earlier.autoscaler.order(
-                id,
-                new ScalingOrder(
-                        ScalingOrder.Kind.SCALE,
-                        played.conditions.bounded(played.conditions.warmReplicas()),
-                        ScalingOrder.UNLIMITED),
-                0));
+        deployments.forEach((id, played) -> {
+            int warm = played.conditions.bounded(played.conditions.warmReplicas());
+            if (warm == 1) { // an override would keep the replica from sharing its processors
+                earlier.autoscaler.adopt(id, warm);
+            } else {
+                earlier.autoscaler.order(
+                        id, new ScalingOrder(ScalingOrder.Kind.SCALE, warm, ScalingOrder.UNLIMITED), 0);
+            }
+        });
         for (long now = 0; now < WARM_UP_MICROS; now += TURN_MICROS) {
             earlier.turn(now);
         }
