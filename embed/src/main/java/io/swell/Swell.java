@@ -345,6 +345,15 @@ public final class Swell implements Extension, AutoCloseable {
         return parts.leave(limit);
     }
 
+    /**
+     * For a program with a server of its own, on a node of a pool: call this when the program is told to end, and stop the server
+     * when it completes. The node's replicas are replaced from now on, and it completes once another node of the pool takes calls.
+     * Outside pools it does nothing. The starter for Spring Boot calls it.
+     */
+    public CompletionStage<Done> beginLeaving() {
+        return parts.beginLeaving();
+    }
+
     /** The actor system in which this node runs. */
     public ActorSystem<?> system() {
         return system;

@@ -64,6 +64,7 @@ public record ControllerState(
                 random,
                 nowMicros);
         NodeScaler nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, nowMicros);
+        nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
         AppliedPools pools = new AppliedPools(settings.nodePools());
         return new ControllerState(
                 term,

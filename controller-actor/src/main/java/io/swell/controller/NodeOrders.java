@@ -121,7 +121,7 @@ final class NodeOrders {
         } else if (command instanceof NodeCommand.Seal seal) {
             ActorRef<HostCommand> host = state.hosts().host(seal.host());
             if (host != null) {
-                host.tell(new HostCommand.SealHost(state.term()));
+                host.tell(new HostCommand.SealHost(state.term(), seal.staysReady()));
             }
         } else if (command instanceof NodeCommand.Close close) {
             log.info(
@@ -140,7 +140,7 @@ final class NodeOrders {
         if (!troubles.isEmpty() && (last == null || nowMicros - last >= WARN_MICROS)) {
             warnedMicros.put(pool, nowMicros);
             log.warn(
-                    "A node pool cannot follow the load; see swell explain --nodes. pool={} why={}",
+                    "A node pool is in trouble; see swell explain --nodes. pool={} why={}",
                     pool,
                     String.join("; ", troubles));
         }

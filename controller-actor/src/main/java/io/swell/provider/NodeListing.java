@@ -1,6 +1,8 @@
 package io.swell.provider;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The nodes of a pool, as its provider knows them.
@@ -12,8 +14,20 @@ import java.util.List;
  *     then only advises
  * @param minimum fewest nodes that the platform allows, such as the minimum size of a group. Swell keeps that many
  * @param maximum most nodes that it allows; {@link #NO_MAXIMUM} if it has no such limit. Swell orders no more
+ * @param rollout names what is replacing the pool's nodes by itself, such as {@code the rollout of Deployment swell-node}; empty for
+ *     nothing. Meanwhile Swell adds nodes as usual, and removes none
+ * @param gracePeriod how long the platform waits between telling a node to end and killing it; empty if unknown. Swell warns if a
+ *     node may need longer
  */
-public record NodeListing(int ordered, List<Node> nodes, String problem, String managedBy, int minimum, int maximum) {
+public record NodeListing(
+        int ordered,
+        List<Node> nodes,
+        String problem,
+        String managedBy,
+        int minimum,
+        int maximum,
+        String rollout,
+        Optional<Duration> gracePeriod) {
 
     public static final int NO_MAXIMUM = Integer.MAX_VALUE;
 
@@ -26,6 +40,11 @@ public record NodeListing(int ordered, List<Node> nodes, String problem, String 
                     "minimum must be from 0 to the maximum of " + maximum + ", was: " + minimum);
         }
         nodes = List.copyOf(nodes);
+    }
+
+    /** Of a platform that replaces no nodes by itself. */
+    public NodeListing(int ordered, List<Node> nodes, String problem, String managedBy, int minimum, int maximum) {
+        this(ordered, nodes, problem, managedBy, minimum, maximum, "", Optional.empty());
     }
 
     /** Of a platform without limits of its own. */
@@ -43,13 +62,19 @@ public record NodeListing(int ordered, List<Node> nodes, String problem, String 
      *
      * @param id its {@code SWELL_NODE_ID}, which no later node has
      * @param problem why it does not come up, such as a crash loop or no machine with room; empty for none
+     * @param isSurge whether a rollout has added it beyond {@code ordered}, to replace another node. It is then no further capacity
      */
-    public record Node(String id, State state, String problem) {
+    public record Node(String id, State state, String problem, boolean isSurge) {
 
         public Node {
             if (id.isBlank()) {
                 throw new IllegalArgumentException("id must not be blank");
             }
+        }
+
+        /** One of the ordered nodes. */
+        public Node(String id, State state, String problem) {
+            this(id, state, problem, false);
         }
 
         /** Without a problem. */

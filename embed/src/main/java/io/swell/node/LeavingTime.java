@@ -10,6 +10,8 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +31,8 @@ public final class LeavingTime {
     private static final Duration AFTERWARDS = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(LeavingTime.class);
+    private static final String REQUEST_TIMEOUT = "swell.handle.request-timeout";
+    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(100);
     private static final String GRACEFUL = "graceful-shutdown-timeout";
 
     /** Share of the phase for replicas; the rest is for what follows, such as the end of a recording. */
@@ -50,11 +54,22 @@ public final class LeavingTime {
         return forReplicas;
     }
 
-    /** The timeout of the phase, derived from the configuration, as a setting for Akka. */
+    /** What is left for jobs once the replicas are replaced. */
+    Duration forJobs() {
+        return Collections.max(List.of(forReplicas.minus(forReplacements), Duration.ZERO));
+    }
+
+    /** Defaults that follow from the longest job: the timeout of Akka's phase, and one for callers that allows as long for waiting. */
     static Config derived(Config resolved) {
-        return ConfigFactory.parseMap(
+        Config phase = ConfigFactory.parseMap(
                 Map.of(PHASE_TIMEOUT, phase(needed(resolved)).toMillis() + "ms"),
                 "derived from swell.replica-host.replacement-timeout and graceful-shutdown-timeout");
+        Duration forCallers =
+                Collections.min(List.of(duration(resolved, "swell.longest-job").multipliedBy(2), LONGEST_TIMEOUT));
+        return forCallers.compareTo(duration(resolved, REQUEST_TIMEOUT)) > 0
+                ? phase.withFallback(ConfigFactory.parseMap(
+                        Map.of(REQUEST_TIMEOUT, forCallers.toMillis() + "ms"), "derived from swell.longest-job"))
+                : phase;
     }
 
     /** What to change if the configured phase is too short for the replicas; otherwise empty. */

@@ -14,11 +14,13 @@ import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ClusterSettings;
+import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -29,10 +31,14 @@ public final class NodeMain {
     /** Part of every address: nodes of one cluster share it. */
     public static final String SYSTEM_NAME = "swell";
 
+    /** The environment variable that names a file with what the platform knows: roles, addresses, discovery and pools. */
+    public static final String PLATFORM_CONFIG = "SWELL_PLATFORM_CONFIG";
+
     private NodeMain() {}
 
     /**
-     * The configuration of a node. System properties override the operator's configuration, which overrides {@code
+     * The configuration of a node. System properties override the file of {@link #PLATFORM_CONFIG}, which overrides the operator's
+     * configuration, which overrides {@code
      * swell-node.conf} and the defaults of libraries. Unless they are set, the times after which Akka removes lost
      * nodes follow from {@code swell.cluster.size}, and the time that a node may take to leave from {@link
      * LeavingTime}.
@@ -40,7 +46,8 @@ public final class NodeMain {
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell.cluster} is wrong
      */
     public static Config withDefaults(Config operators) {
-        Config configured = ConfigFactory.defaultOverrides().withFallback(operators);
+        Config configured =
+                ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         ClusterSettings cluster =
@@ -51,6 +58,19 @@ public final class NodeMain {
                         LeavingTime.derived(configured.withFallback(defaults).resolve()))
                 .withFallback(defaults)
                 .resolve();
+    }
+
+    /** Lets one image run as controller and as node, without knowing the platform. */
+    private static Config platformConfig() {
+        String name = System.getenv(PLATFORM_CONFIG);
+        if (name == null || name.isEmpty()) {
+            return ConfigFactory.empty();
+        }
+        Path file = Path.of(name).toAbsolutePath();
+        if (!Files.isRegularFile(file)) {
+            throw BadInput.of(PLATFORM_CONFIG, "must name a file", file);
+        }
+        return ConfigurationFile.read(file).config();
     }
 
     /**

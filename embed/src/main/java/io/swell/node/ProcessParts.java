@@ -68,8 +68,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,7 @@ public final class ProcessParts implements HandleRegistry {
     private static final String REPLICA_ROLE = "replica";
     private static final String CLUSTER_PROVIDER = "akka.cluster.ClusterActorRefProvider";
     private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
+    private static final CompletionStage<Done> DONE = CompletableFuture.completedFuture(Done.getInstance());
 
     /**
      * Limit for leaving after the cluster has removed this node: its replicas are replaced already, and cannot be
@@ -104,7 +107,11 @@ public final class ProcessParts implements HandleRegistry {
     private final ServiceTally servedForRecorder = new ServiceTally();
     private final AtomicLong lastHandle = new AtomicLong();
     private volatile Optional<HttpEndpoint> http = Optional.empty();
+    private final TransitCalls transit;
+    private final Optional<ActorRef<HandOverActor.Command>> handOver;
     private final Duration leavingLimit;
+    private final Duration jobLimit;
+    private @Nullable CompletionStage<Done> handedOver;
     private @Nullable CompletionStage<Done> left;
 
     /**
@@ -171,6 +178,7 @@ public final class ProcessParts implements HandleRegistry {
         this.handlers = handlers;
         this.services = new KnownServices(handlers);
         this.leavingLimit = time.forReplicas();
+        this.jobLimit = time.forJobs();
         this.metrics = NodeMetrics.get(system);
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
@@ -217,6 +225,13 @@ public final class ProcessParts implements HandleRegistry {
         host.ifPresent(ref -> needed.put(ref, "replica host"));
         host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(new ProcessGauge())));
         NodeHealth.get(system).needs(needed);
+        this.transit = new TransitCalls(
+                system, pusher, age -> http.map(it -> it.openFor(age)).orElse(0));
+        host.filter(ref -> isInPool())
+                .ifPresent(ref -> transit.reportTo(ref, settings.replicaHost().reportInterval()));
+        this.handOver = isInPool() && settings.replicaHost().servesCallers()
+                ? Optional.of(spawn(HandOverActor.create(settings.replicaHost().pool()), "swell-hand-over"))
+                : Optional.empty();
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
         QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
@@ -328,22 +343,57 @@ public final class ProcessParts implements HandleRegistry {
         return left;
     }
 
+    /** The first step of leaving, for a program that stops its own server before it stops Swell. Does nothing outside pools. */
+    public CompletionStage<Done> beginLeaving() {
+        return isInPool() ? beginLeaving(leavingLimit) : DONE;
+    }
+
+    /** Has the replicas replaced from now on, and completes when callers have another node. */
+    private synchronized CompletionStage<Done> beginLeaving(Duration limit) {
+        if (handedOver == null) {
+            NodeHealth.get(system).leaves();
+            QueueWorkers.get(system).leave();
+            host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Leave(limit, system.ignoreRef())));
+            Duration patience = shorter(limit, settings.replicaHost().replacementTimeout());
+            handedOver = handOver.map(ref -> AskPattern.<HandOverActor.Command, Done>ask(
+                            ref,
+                            replyTo -> new HandOverActor.Begin(patience, replyTo),
+                            patience.plus(ASK_LIMIT),
+                            system.scheduler()))
+                    .orElse(DONE)
+                    .exceptionally(failure -> Done.getInstance());
+        }
+        return handedOver
+                .toCompletableFuture()
+                .copy()
+                .completeOnTimeout(Done.getInstance(), limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     /**
-     * Leaves the cluster. HTTP callers are answered first, for up to a quarter of the limit. Then
-     * the program's handles accept no more requests while replicas drain, since requests of this
-     * process may run on its own replicas. Then the recorder writes the rest, and the pusher tells the controller.
-     * Completes when all is done or the limit has passed.
+     * Leaves the cluster, and completes when all is done or the limit has passed:
+     *
+     * <ol>
+     *   <li>The replicas are replaced and drain. Meanwhile the HTTP port answers the calls that it has.
+     *   <li>The program's handles accept no more requests, and answer theirs.
+     *   <li>Streams that pass through this node finish.
+     *   <li>The recorder writes the rest, and the pusher tells the controller.
+     * </ol>
      */
     public CompletionStage<Done> leave(Duration limit) {
         NodeHealth.get(system).leaves();
         QueueWorkers.get(system).leave();
         long beganNanos = System.nanoTime();
-        return http.map(it -> it.drain(limit.dividedBy(4)))
-                .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()))
+        Supplier<Duration> rest = () ->
+                Collections.max(List.of(limit.minusNanos(System.nanoTime() - beganNanos), shorter(limit, ASK_LIMIT)));
+        return closePort(limit, rest)
                 .thenCompose(drained ->
                         AskPattern.ask(pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler()))
-                .thenCompose(handles -> finish(handles.refs(), http.isEmpty() ? limit : rest(limit, beganNanos)))
+                .thenCompose(
+                        handles -> finish(handles.refs(), http.isEmpty() && handOver.isEmpty() ? limit : rest.get()))
                 .handle((done, failure) -> Done.getInstance())
+                .thenCompose(done -> (isInPool() || http.isPresent()) && othersRunReplicas()
+                        ? transit.awaitNone(shorter(rest.get(), jobLimit))
+                        : DONE)
                 .thenCompose(done -> finishRecording())
                 .handle((done, failure) -> Done.getInstance())
                 .thenCompose(
@@ -351,8 +401,39 @@ public final class ProcessParts implements HandleRegistry {
                 .exceptionally(failure -> Done.getInstance());
     }
 
-    private static Duration rest(Duration limit, long beganNanos) {
-        return Collections.max(List.of(limit.minusNanos(System.nanoTime() - beganNanos), limit.dividedBy(2)));
+    private CompletionStage<Done> closePort(Duration limit, Supplier<Duration> rest) {
+        if (!isInPool() && (http.isEmpty() || !othersRunReplicas())) {
+            // No other replica could answer the calls that the port has accepted, so they go first.
+            return drainHttp(shorter(limit.dividedBy(4), settings.replicaHost().replacementTimeout()));
+        }
+        CompletableFuture<Done> closed = new CompletableFuture<>();
+        beginLeaving(limit).thenRun(() -> {
+            drainHttp(rest.get()).thenAccept(closed::complete);
+            leaveHost(rest.get()).thenRun(() -> {
+                if (!othersRunReplicas()) {
+                    closed.complete(Done.getInstance()); // the calls that are left wait in vain
+                }
+            });
+        });
+        return closed;
+    }
+
+    private CompletionStage<Done> drainHttp(Duration limit) {
+        return http.map(it -> it.drain(limit)).orElse(DONE);
+    }
+
+    private CompletionStage<Done> leaveHost(Duration limit) {
+        return host.map(ref -> AskPattern.<HostCommand, Done>ask(
+                        ref, replyTo -> new ReplicaHostActor.Leave(limit, replyTo), limit, system.scheduler()))
+                .orElse(DONE);
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return Collections.min(List.of(one, other));
+    }
+
+    private boolean isInPool() {
+        return host.isPresent() && !settings.replicaHost().pool().isEmpty();
     }
 
     private CompletionStage<?> finish(List<ActorRef<HandleCommand>> handles, Duration limit) {
@@ -366,9 +447,7 @@ public final class ProcessParts implements HandleRegistry {
                             system.scheduler())
                     .toCompletableFuture());
         }
-        host.ifPresent(ref -> waits.add(AskPattern.<HostCommand, Done>ask(
-                        ref, replyTo -> new ReplicaHostActor.Leave(limit, replyTo), limit, system.scheduler())
-                .toCompletableFuture()));
+        waits.add(leaveHost(limit).toCompletableFuture());
         return CompletableFuture.allOf(waits.toArray(CompletableFuture[]::new));
     }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.node.health.NodeHealth;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeProvider;
 import io.swell.replica.RequestContext;
@@ -42,6 +43,8 @@ class NodePoolIT {
     private static final BlockingQueue<String> WAITING = new LinkedBlockingQueue<>();
     private static final BlockingQueue<String> DONE = new LinkedBlockingQueue<>();
     private static final BlockingQueue<CompletableFuture<String>> BEGUN = new LinkedBlockingQueue<>();
+
+    private static final BlockingQueue<ActorSystem<Void>> STARTED = new LinkedBlockingQueue<>();
 
     private static final String COMMON =
             """
@@ -99,6 +102,7 @@ class NodePoolIT {
                         id,
                         start("akka.cluster { roles = [replica, handle], seed-nodes = [\"" + seed + "\"] }\n"
                                 + "swell.replica-host { pool = " + pool + ", node-id = " + id + " }"));
+                STARTED.add(Objects.requireNonNull(nodes.get(id)));
             }
         }
 
@@ -166,6 +170,7 @@ class NodePoolIT {
 
     @AfterEach
     void stop() throws Exception {
+        STARTED.clear();
         front.terminate();
         front.getWhenTerminated().toCompletableFuture().get(LONG.toSeconds(), TimeUnit.SECONDS);
     }
@@ -239,5 +244,29 @@ class NodePoolIT {
         assertThat(calls)
                 .allSatisfy(call -> assertThat(call).succeedsWithin(LONG).isEqualTo("done"));
         assertThat(await(pool -> pool.count() == 1).usage().peakNodes()).isEqualTo(2);
+    }
+
+    @Test
+    void aNodeWithoutReplicasStaysUntilTheCallThatEnteredThroughItHasEnded() throws Exception {
+        await(pool -> true);
+        scale("slow", 1, 1);
+        scale("filler", 2, 3);
+        next(STARTED);
+        ActorSystem<Void> second = Objects.requireNonNull(next(STARTED));
+        CompletionStage<String> call =
+                Swell.get(second).handle("slow", String.class, String.class).call("one", LONG.multipliedBy(3));
+        CompletableFuture<String> answer = Objects.requireNonNull(next(BEGUN));
+
+        scale("filler", 0, 1);
+        double before = await(pool ->
+                        pool.nodes().stream().anyMatch(node -> node.why().contains("calls that enter")))
+                .usage()
+                .draining();
+        await(pool -> pool.usage().draining() > before + 3);
+        assertThat(NodeHealth.get(second).whyNotReady()).contains("this node is empty, and its pool removes it");
+        answer.complete("done");
+
+        assertThat(call).succeedsWithin(LONG).isEqualTo("done");
+        assertThat(second.getWhenTerminated()).succeedsWithin(LONG);
     }
 }

@@ -60,6 +60,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      */
     public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements HandleCommand.Local {}
 
+    /** Asks how many calls and streams have been open for at least that time. */
+    public record CountOpen(Duration age, ActorRef<Integer> replyTo) implements HandleCommand.Local {}
+
     /** The handle is no longer used: ends when every caller has been answered and all streams have ended. */
     enum Close implements HandleCommand.Local {
         INSTANCE,
@@ -215,6 +218,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             onDue(due, now);
         } else if (command instanceof StopAccepting stop) {
             onStopAccepting(stop);
+        } else if (command instanceof CountOpen count) {
+            count.replyTo().tell(ongoing.openFor(count.age().toNanos(), now));
         } else if (command == Close.INSTANCE) {
             getContext().scheduleOnce(ARRIVAL_TIME, getContext().getSelf(), Close.CALLS_HAVE_ARRIVED);
         } else if (command == Close.CALLS_HAVE_ARRIVED) {

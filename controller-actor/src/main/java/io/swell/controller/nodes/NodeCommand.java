@@ -21,8 +21,12 @@ public sealed interface NodeCommand {
     /** For the fleet: the room of a closed host is needed after all. */
     record Open(ProcessId host) implements NodeCommand {}
 
-    /** For the host, which confirms that it is empty. Repeated until it has. */
-    record Seal(ProcessId host) implements NodeCommand {}
+    /**
+     * For the host, which confirms that it is empty. Repeated until the provider ends the node.
+     *
+     * @param staysReady whether the node passes its readiness probe, since a rollout would wait for it
+     */
+    record Seal(ProcessId host, boolean staysReady) implements NodeCommand {}
 
     /**
      * For the provider of a pool: these calls in this order, and then a listing. Each must get one {@link ProviderAnswer}; the pool

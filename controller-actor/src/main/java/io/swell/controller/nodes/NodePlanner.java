@@ -51,6 +51,7 @@ public final class NodePlanner implements NodeSupply {
     private final NodeExchange exchange = new NodeExchange();
 
     private @Nullable Plan latest;
+    private Optional<LongestDrain> longestDrain = Optional.empty();
     private boolean isEnding;
 
     public NodePlanner(List<NodePoolConfig> configs) {
@@ -81,7 +82,8 @@ public final class NodePlanner implements NodeSupply {
             pools.values().forEach(pool -> pool.doubtSize(now));
         }
         Consolidation consolidation = new Consolidation(layout);
-        if (hold.isEmpty()) {
+        if (hold.isEmpty()
+                && pools.values().stream().allMatch(pool -> pool.rollout().isEmpty())) {
             exchange.search(layout, consolidation, pools.values(), now);
         }
         Set<HostState> reopened =
@@ -100,7 +102,7 @@ public final class NodePlanner implements NodeSupply {
             pool.seal(reopened, commands);
             pool.call(layout.growth(pool), hold.isEmpty(), commands, now);
         }
-        latest = new Plan(layout, consolidation, strangers, waiting, hold, now);
+        latest = new Plan(layout, consolidation, strangers, waiting, hold, longestDrain, now);
         return commands;
     }
 
@@ -125,7 +127,22 @@ public final class NodePlanner implements NodeSupply {
                                 pool -> pool.keepOneFor("no process outside the pools reads the backlog of " + worker));
             }
         }
+        lastWayIn(layout)
+                .ifPresent(pool -> pool.keepOneFor("callers enter through this pool, and need a node to call"));
         pools.values().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes(), "the pool's minimum"));
+    }
+
+    /** The pool that must keep a node, since without one no call could arrive that would wake it. */
+    private Optional<Pool> lastWayIn(Layout layout) {
+        if (layout.open.stream()
+                .anyMatch(room -> room.pool == null && room.member().node().servesCallers())) {
+            return Optional.empty();
+        }
+        return pools.values().stream()
+                .filter(pool -> pool.servesCallers() && pool.mostNodes() > 0)
+                .min(Comparator.comparing((Pool pool) -> pool.fewestNodes() == 0)
+                        .thenComparing(pool -> pool.hosts().isEmpty())
+                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
     }
 
     /** The cheapest pool that has a node for the worker, or else can get one. */
@@ -150,6 +167,11 @@ public final class NodePlanner implements NodeSupply {
             return "the replicas of an unreachable node may need capacity";
         }
         return hasWatched ? "" : "the controller has not watched the load for a look-back period";
+    }
+
+    /** @param longest empty if no deployment runs on nodes */
+    void expectLeaving(Optional<LongestDrain> longest) {
+        longestDrain = longest;
     }
 
     /** Takes in the answer to a {@link NodeCommand.Call}. A plan should follow at once. */

@@ -16,7 +16,9 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ public final class NodeScaler {
     private long sampleMicros;
     private long hostNews;
     private long longestLookBackMicros;
+    private Duration replacementTimeout = Duration.ZERO;
 
     /** To be created before a host reports to the fleet. */
     public NodeScaler(
@@ -81,6 +84,11 @@ public final class NodeScaler {
 
     public NodePlanner planner() {
         return planner;
+    }
+
+    /** How long a node that is told to end waits before its replicas drain. */
+    public void setReplacementTimeout(Duration timeout) {
+        replacementTimeout = timeout;
     }
 
     /** A process can read the backlog of a worker or scale target. */
@@ -144,6 +152,10 @@ public final class NodeScaler {
         outlooks.keySet().retainAll(specs.ids());
         longestLookBackMicros = 0;
         startMicros.clear();
+        planner.expectLeaving(specs.all().stream()
+                .filter(DeploymentConfig::hosted)
+                .max(Comparator.comparing(DeploymentConfig::gracefulShutdownTimeout))
+                .map(longest -> new LongestDrain(longest.id(), longest.gracefulShutdownTimeout(), replacementTimeout)));
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
             DeploymentLoad load = autoscaler.load().load(id);

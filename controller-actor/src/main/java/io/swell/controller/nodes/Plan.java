@@ -11,6 +11,7 @@ import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
+import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -34,12 +36,16 @@ record Plan(
         Strangers strangers,
         Map<Pool, List<Surplus>> waiting,
         String hold,
+        Optional<LongestDrain> longestDrain,
         long atMicros) {
 
     /** Keep a status within one message. */
     private static final int MOST_NODES = 300;
 
     private static final int MOST_NAMED = 5;
+
+    /** Kubernetes first waits for a readiness probe, which takes 30 s to fail by default. */
+    private static final long USUAL_REMOVAL_MICROS = 2 * Times.MINUTE;
 
     NodesStatus status(Collection<Pool> pools) {
         int most = MOST_NODES / (pools.size() + 1);
@@ -92,8 +98,9 @@ record Plan(
         List<String> troubles = new ArrayList<>(pool.line.troubles());
         troubles.add(pool.problem());
         pool.roster.entries().stream()
-                .filter(Entry::isComing)
-                .filter(entry -> !entry.problem().isEmpty() || (withLate && pool.roster.isLate(entry, atMicros)))
+                .filter(entry -> entry.isComing() || (entry.isSurge() && entry.host() == null))
+                .filter(entry -> !entry.problem().isEmpty()
+                        || (withLate && entry.isComing() && pool.roster.isLate(entry, atMicros)))
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
@@ -104,6 +111,11 @@ record Plan(
             troubles.add(pool.roster.orders.areStuck() ? "the provider does not launch the requested nodes" : "");
         }
         troubles.add(unmatched(pool));
+        troubles.add(blockade(pool));
+        pool.line
+                .listing()
+                .flatMap(NodeListing::gracePeriod)
+                .ifPresent(grace -> longestDrain.ifPresent(drain -> troubles.add(drain.problem(grace))));
         if (!pool.retirements.roll.whyStopped().isEmpty()) {
             troubles.add("the roll has stopped: " + pool.retirements.roll.whyStopped());
         }
@@ -113,6 +125,20 @@ record Plan(
                 .forEach(room -> troubles.add("node " + room.member().node().id() + " is " + whyRetires(room, pool)));
         troubles.removeIf(String::isEmpty);
         return troubles;
+    }
+
+    /** What has kept nodes from going for unusually long. It follows from the nodes' state, so it holds between failing calls too. */
+    private String blockade(Pool pool) {
+        if (!pool.rollout().isEmpty()) {
+            return pool.isOwn() && pool.isRolloutOverdue(atMicros)
+                    ? pool.rollout() + " does not finish, and no node is removed until it does: complete it or undo it"
+                    : "";
+        }
+        return pool.roster.entries().stream()
+                .filter(entry -> pool.mayChange() && entry.toRemoveForMicros(atMicros) >= USUAL_REMOVAL_MICROS)
+                .findFirst()
+                .map(entry -> "the provider does not end node " + entry.id())
+                .orElse("");
     }
 
     private String unmatched(Pool pool) {
@@ -141,6 +167,10 @@ record Plan(
         String who = entry.isSpared() && !entry.isComing() ? strangers.whoMayRunOnMachineFrom(entry.sinceMicros()) : "";
         if (!who.isEmpty()) {
             return new NodeStatus(entry.id(), "", "open", 0, 0, "it may be serving, since " + who);
+        }
+        if (entry.isSurge() && !entry.isUnwanted()) {
+            String why = entry.problem().isEmpty() ? "a rollout has added it to replace a node" : notJoined(entry);
+            return new NodeStatus(entry.id(), "", "starting", 0, 0, why);
         }
         return entry.isComing()
                 ? new NodeStatus(entry.id(), "", "starting", 0, 0, notJoined(entry))
@@ -171,6 +201,11 @@ record Plan(
     }
 
     private String whyIsThere(HostState host, Pool pool) {
+        boolean isEmptied = host.phase() == Phase.SEALED
+                || (host.phase() == Phase.CLOSED && host.replicas().isEmpty());
+        if (isEmptied && !pool.rollout().isEmpty()) {
+            return "waits for " + pool.rollout();
+        }
         return switch (host.phase()) {
             case OPEN -> whyOpen(host, pool);
             case CLOSED ->
@@ -178,7 +213,10 @@ record Plan(
                         ? "its replicas serve until they are replaced"
                         : "waits for its requests and jobs to finish: "
                                 + host.node().requestsAtRisk() + " left";
-            case SEALED -> "waits for the provider to end it";
+            case SEALED ->
+                host.node().requestsAtRisk() > 0
+                        ? "waits for the calls that enter through it"
+                        : "waits for the provider to end it";
             case LEAVING -> "it was told to end";
         };
     }
@@ -201,6 +239,9 @@ record Plan(
         long left = pool.closesMicros(position) - atMicros;
         if (left > 0) {
             return "not needed; keep-empty ends in " + Times.words(left);
+        }
+        if (!pool.rollout().isEmpty()) {
+            return "not needed, but waits for " + pool.rollout();
         }
         return "not needed, but " + (hold.isEmpty() ? "another node moves its replicas first" : hold);
     }

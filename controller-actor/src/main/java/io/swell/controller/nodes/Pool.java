@@ -54,6 +54,9 @@ final class Pool {
     private int sizesForgotten;
     private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
+    private String rollout = "";
+    private long rolloutBeganMicros;
+    private boolean servesCallers;
     private int providersMinimum;
     private int providersMaximum = NodeListing.NO_MAXIMUM;
     private double spare;
@@ -143,9 +146,30 @@ final class Pool {
         return managedBy.isEmpty();
     }
 
-    /** Whether nodes may be closed now. */
+    /** Whether Swell sizes the pool, and knows its nodes. */
     boolean mayChange() {
         return isOwn() && line.listing().isPresent();
+    }
+
+    /** Whether nodes may be closed now. During a rollout the empty ones are its new nodes, which it waits for. */
+    boolean mayClose() {
+        return mayChange() && rollout.isEmpty();
+    }
+
+    /** What is replacing the pool's nodes, other than Swell; empty for nothing. */
+    String rollout() {
+        return rollout;
+    }
+
+    /** Whether the rollout has taken much longer than starting each node once. */
+    boolean isRolloutOverdue(long now) {
+        long expected = Math.max(1, roster.live()) * startTimes.overdueMicros();
+        return !rollout.isEmpty() && now - rolloutBeganMicros >= Math.max(Times.MINUTE, expected);
+    }
+
+    /** Whether calls enter the cluster through its nodes, or did through the last ones that it had. */
+    boolean servesCallers() {
+        return servesCallers;
     }
 
     /** Takes in its members. */
@@ -153,8 +177,13 @@ final class Pool {
         hosts = members;
         openNodes = (int)
                 members.stream().filter(host -> host.phase() == Phase.OPEN).count();
+        servesCallers = members.isEmpty()
+                ? servesCallers
+                : members.stream().anyMatch(host -> host.node().servesCallers());
         line.listing().ifPresent(listing -> {
             managedBy = Roster.shortened(listing.managedBy());
+            rolloutBeganMicros = rollout.isEmpty() ? now : rolloutBeganMicros;
+            rollout = Roster.shortened(listing.rollout());
             providersMinimum = listing.minimum();
             providersMaximum = listing.maximum();
         });
@@ -397,7 +426,7 @@ final class Pool {
         while (surplusSince.size() < surplus.size()) {
             surplusSince.add(now);
         }
-        if (!mayRemove || !mayChange()) {
+        if (!mayRemove || !mayClose()) {
             return surplus;
         }
         int moving = 0;
@@ -434,10 +463,15 @@ final class Pool {
                     && !mark.hasBegun) {
                 mark.hasBegun = true; // it was closed for another reason, which let its replicas wait for room
                 commands.add(new NodeCommand.Close(host.process(), Map.of(), true));
-            } else if (host.phase() == Phase.CLOSED && host.replicas().isEmpty() && !reopened.contains(host)) {
+            } else if (host.phase() == Phase.SEALED && host.reachable()) {
+                commands.add(new NodeCommand.Seal(host.process(), !rollout.isEmpty()));
+            } else if (host.phase() == Phase.CLOSED
+                    && host.replicas().isEmpty()
+                    && !reopened.contains(host)
+                    && rollout.isEmpty()) {
                 if (isGoing(host) || (isOwn() && isMatched(host))) {
                     roster.dismiss(host.node().id());
-                    commands.add(new NodeCommand.Seal(host.process()));
+                    commands.add(new NodeCommand.Seal(host.process(), false));
                 } else {
                     commands.add(new NodeCommand.Open(host.process())); // nothing would remove it
                 }
@@ -447,7 +481,7 @@ final class Pool {
 
     /** Orders what the plan has added, takes back what is stuck and no longer needed, and removes what is sealed. */
     void call(Growth planned, boolean mayRemove, List<NodeCommand> commands, long now) {
-        if (planned.unneededOrders() == 0 || !mayRemove) {
+        if (planned.unneededOrders() == 0 || !mayRemove || !rollout.isEmpty()) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
             roster.withdrawStuck(Growth.unneeded(planned.coming), Growth.unneeded(planned.doubtful));

@@ -124,7 +124,7 @@ final class ProviderLine {
             unlistedMicros = Math.min(unlistedMicros, now);
             return Optional.of(onlyList);
         }
-        boolean mayRepeat = mayChange && now >= repeatMicros;
+        boolean mayRepeat = mayChange && now >= repeatMicros && known.rollout().isEmpty();
         boolean grows = mayChange && more > 0;
         boolean cancels = mayRepeat && !grows && roster.orders.toCancel() > 0 && !isPaused(Method.CANCEL, now);
         int size = Math.min(more, largestOrder);
@@ -210,7 +210,8 @@ final class ProviderLine {
         });
         note(Method.LIST, true, answer, now);
         note(Method.CANCEL, call.cancelTo().isPresent() || roster.orders.toCancel() == 0, answer, now);
-        note(Method.REMOVE, !call.remove().isEmpty() || toRemove().isEmpty(), answer, now);
+        boolean rollsOut = listing != null && !listing.rollout().isEmpty();
+        note(Method.REMOVE, !call.remove().isEmpty() || toRemove().isEmpty() || rollsOut, answer, now);
         note(Method.PROTECT, !call.protect().isEmpty() || roster.entries().isEmpty(), answer, now);
     }
 

@@ -59,6 +59,10 @@ final class Replacements {
 
     private void findRoom(Room room, Pool pool, Mark mark) {
         mark.isBlocked = false;
+        if (!pool.rollout().isEmpty()) {
+            mark.waitsFor = "waits for " + pool.rollout();
+            return;
+        }
         mark.hasBegun = turns(pool) > 0
                 || (mark.reason != RetireReason.OUTDATED && !room.member().serves());
         if (!mark.hasBegun) {
@@ -122,7 +126,7 @@ final class Replacements {
     /** Has a node of an exchange closed in this plan, if it is its turn. Returns whether it is. */
     boolean offer(Room room, Relocation relocation) {
         Pool pool = requireNonNull(room.pool);
-        if (turns(pool) <= 0 || !pool.mayChange()) {
+        if (turns(pool) <= 0 || !pool.mayClose()) {
             return false;
         }
         turns.merge(pool, -1, Integer::sum);
@@ -137,7 +141,7 @@ final class Replacements {
             Pool pool = requireNonNull(each.room().pool);
             RetireReason reason = requireNonNull(each.room().mark).reason;
             boolean keepsReserve = reason == RetireReason.OUTDATED || reason == RetireReason.DRAINED;
-            if (pool.mayChange() && !(keepsReserve && layout.growth(pool).awaitsReserve(!pool.isAtMaximum()))) {
+            if (pool.mayClose() && !(keepsReserve && layout.growth(pool).awaitsReserve(!pool.isAtMaximum()))) {
                 commands.add(new NodeCommand.Close(
                         each.room().member().process(),
                         each.relocation().destinations(each.room()),

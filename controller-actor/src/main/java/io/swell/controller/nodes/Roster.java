@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * In any stage a node may be <i>ending</i>, by the provider's word, or <i>unwanted</i>, by Swell's. Without a process in the cluster it may
- * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@link Strangers}.
+ * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@link Strangers}. A <i>surge</i> node
+ * belongs to the platform's own rollout: it fills no order, is not counted on, and is never given up.
  */
 final class Roster {
 
@@ -71,6 +72,9 @@ final class Roster {
         private boolean isSpared;
 
         private long presumedMicros;
+        /** Since when it has waited for the provider to end it. */
+        private long toRemoveMicros = Long.MAX_VALUE;
+
         private @Nullable HostState host;
 
         private Entry(NodeListing.Node listed, Order order) {
@@ -116,7 +120,11 @@ final class Roster {
         }
 
         boolean isComing() {
-            return (stage == Stage.ORDERED || stage == Stage.LOST) && !isEnding() && !isUnwanted;
+            return (stage == Stage.ORDERED || stage == Stage.LOST) && !isEnding() && !isUnwanted && !isSurge();
+        }
+
+        boolean isSurge() {
+            return listed.isSurge();
         }
 
         boolean isShared() {
@@ -135,9 +143,21 @@ final class Roster {
             return isComing() && (isOverdue || stage == Stage.LOST);
         }
 
-        /** Whether the provider may end it now: no replica can be on it. */
+        /** Whether the provider may end it now: no replica can be on it, and no call runs through it. */
         boolean isToRemove() {
-            return isUnwanted && !isEnding() && (host == null ? !isSpared : host.phase() == Phase.SEALED);
+            return isUnwanted
+                    && !isEnding()
+                    && (host == null ? !isSpared : host.phase() == Phase.SEALED && !carriesCalls());
+        }
+
+        /** The last report of an unreachable node may be long out of date. */
+        boolean carriesCalls() {
+            return host != null && host.reachable() && host.node().requestsAtRisk() > 0;
+        }
+
+        /** For how long the provider could have ended it. */
+        long toRemoveForMicros(long now) {
+            return toRemoveMicros == Long.MAX_VALUE ? 0 : now - toRemoveMicros;
         }
     }
 
@@ -190,7 +210,8 @@ final class Roster {
             }
         }
         listing.nodes().forEach(node -> take(node, now));
-        if (orders.match(listing.ordered(), live(), now)) {
+        // A rollout ends and starts nodes as it likes, also those that have not joined.
+        if (orders.match(listing.ordered(), live(), now) && listing.rollout().isEmpty()) {
             String problem = vanished == null || vanished.lastProblem.isEmpty()
                     ? shortened(listing.problem())
                     : vanished.lastProblem;
@@ -207,12 +228,17 @@ final class Roster {
     private void take(NodeListing.Node node, long now) {
         Entry entry = entries.get(node.id());
         if (entry == null) {
-            entry = new Entry(node, node.state() == State.ENDING ? new Order(now, false) : orders.fill(now));
+            boolean fillsOrder = node.state() != State.ENDING && !node.isSurge();
+            entry = new Entry(node, fillsOrder ? orders.fill(now) : new Order(now, false));
             entry.ranBeforeThisController = !wasListed && entry.runs();
             entry.runsSinceMicros = now;
             entries.put(node.id(), entry);
         }
         entry.runsSinceMicros = entry.runs() ? entry.runsSinceMicros : now;
+        if (entry.isSurge() && entry.stage == Stage.ORDERED) {
+            entry.sinceMicros = now; // its time begins when it counts as ordered
+            entry.isOverdue = false;
+        }
         entry.listed = node;
         entry.lastProblem = node.problem().isEmpty() ? entry.lastProblem : entry.problem();
     }
@@ -263,6 +289,7 @@ final class Roster {
         HostState host = entry.host;
         entry.wasSealed = host == null ? entry.wasSealed : host.phase() == Phase.SEALED;
         entry.isUnwanted |= entry.wasSealed;
+        entry.toRemoveMicros = entry.isToRemove() ? Math.min(entry.toRemoveMicros, now) : Long.MAX_VALUE;
         if (entry.stage != Stage.JOINED) {
             return;
         }
@@ -352,7 +379,11 @@ final class Roster {
      */
     void judge(String problem, long now) {
         for (Entry entry : entries.values()) {
-            if (entry.host == null && !entry.isEnding() && !entry.isUnwanted && entry.stage != Stage.ANONYMOUS) {
+            if (entry.host == null
+                    && !entry.isEnding()
+                    && !entry.isUnwanted
+                    && !entry.isSurge()
+                    && entry.stage != Stage.ANONYMOUS) {
                 judge(entry, now);
             }
         }
@@ -447,14 +478,14 @@ final class Roster {
         return orders.doubtful() + count(Entry::isDoubtful);
     }
 
-    /** Listed nodes that do not end. */
+    /** Listed nodes that do not end, and are no surge. */
     int live() {
-        return count(entry -> !entry.isEnding());
+        return count(entry -> !entry.isEnding() && !entry.isSurge());
     }
 
     /** All that {@code max-nodes} limits. A member that is not listed yet fills an order. */
     int total() {
-        return entries.size() + Math.max(orders.size(), unlisted - presumed());
+        return count(entry -> !entry.isSurge()) + Math.max(orders.size(), unlisted - presumed());
     }
 
     private int count(Predicate<Entry> which) {

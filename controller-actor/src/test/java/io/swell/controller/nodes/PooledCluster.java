@@ -259,7 +259,7 @@ final class PooledCluster {
     private void send(NodeCommand command) {
         commands.add(command);
         if (command instanceof NodeCommand.Seal seal) {
-            host(seal.host()).ifPresent(SimulatedHost::seal);
+            host(seal.host()).ifPresent(host -> host.seal(seal.staysReady()));
         } else if (command instanceof Call call) {
             calls.add(new Delayed(call, scaler, now + (isFaulty() ? random.nextLong(5 * Times.SECOND) : 0)));
         }

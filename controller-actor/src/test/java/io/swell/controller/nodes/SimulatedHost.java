@@ -45,7 +45,11 @@ final class SimulatedHost {
     boolean isOlder;
     boolean mayRunController;
     boolean sealed;
+    boolean staysReady;
     boolean leaving;
+    boolean servesCallers;
+    /** When the last call ends that has entered here. */
+    long callEndsMicros;
     /** Whether every start fails. */
     boolean isSick;
 
@@ -82,7 +86,8 @@ final class SimulatedHost {
         }
     }
 
-    void seal() {
+    void seal(boolean isReady) {
+        staysReady = isReady;
         sealed |= replicas.isEmpty();
     }
 
@@ -117,8 +122,16 @@ final class SimulatedHost {
                 "")));
         boolean withoutDeadline = replicas.values().stream()
                 .anyMatch(hosted -> hosted.phase == ReplicaPhase.DRAINING && hosted.deadlineMicros == Long.MAX_VALUE);
-        HostNode node =
-                pool.isEmpty() ? HostNode.OUTSIDE : new HostNode(pool, id, sealed, withoutDeadline, jobs(now), zone);
+        HostNode node = pool.isEmpty()
+                ? new HostNode("", "", false, false, 0, "", servesCallers)
+                : new HostNode(
+                        pool,
+                        id,
+                        sealed,
+                        withoutDeadline,
+                        Math.max(jobs(now), callEndsMicros > now ? 1 : 0),
+                        zone,
+                        servesCallers);
         return new HostChanges(
                 process,
                 HostChanges.EVERYTHING,

@@ -4,14 +4,17 @@ import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The platform of one pool in virtual time. Like a ReplicaSet, it keeps as many nodes as are ordered. */
+/** The platform of one pool in virtual time. Like a ReplicaSet, it keeps as many nodes as are ordered; like a Deployment, it can replace them with one node of surge. */
 final class SimulatedPlatform {
 
     /** What becomes of new nodes. */
@@ -39,6 +42,8 @@ final class SimulatedPlatform {
         /** Whether its process stays away. */
         boolean isFrozen;
 
+        int template;
+
         @Nullable
         SimulatedHost host;
 
@@ -56,7 +61,7 @@ final class SimulatedPlatform {
     final NodePoolConfig pool;
     final Map<String, Machine> machines = new LinkedHashMap<>();
     final Map<String, Boolean> protections = new HashMap<>();
-    /** Nodes that were removed while they had a replica. */
+    /** Nodes that were removed while they had a replica or a call. */
     final List<String> removedBusy = new ArrayList<>();
 
     ResourceAmounts offered;
@@ -67,6 +72,9 @@ final class SimulatedPlatform {
 
     int quota = Integer.MAX_VALUE;
     String managedBy = "";
+    boolean servesCallers;
+    /** Whether it ignores the order to end a node. */
+    boolean keepsNodes;
 
     /** The group's own limits, which it lists. */
     int minimum;
@@ -85,7 +93,12 @@ final class SimulatedPlatform {
     /** All orders so far. */
     int orders;
 
+    Optional<Duration> gracePeriod = Optional.empty();
+
     private int created;
+    private int template;
+    private int templates;
+    private int brokenTemplate = -1;
 
     SimulatedPlatform(NodePoolConfig pool) {
         this.pool = pool;
@@ -95,18 +108,88 @@ final class SimulatedPlatform {
 
     NodeListing list(long now) {
         List<NodeListing.Node> nodes = new ArrayList<>();
+        List<Machine> surge = surge();
         for (Machine machine : machines.values()) {
             if (machine.isEnding()) {
                 nodes.add(new NodeListing.Node(machine.id, State.ENDING));
             } else if (machine.fate == Fate.CRASH_LOOP || machine.fate == Fate.EXIT) {
-                nodes.add(new NodeListing.Node(machine.id, State.STARTING, "exit code 1"));
+                nodes.add(new NodeListing.Node(machine.id, State.STARTING, "exit code 1", surge.contains(machine)));
             } else {
                 nodes.add(new NodeListing.Node(
-                        machine.id, now - machine.createdMicros >= startMicros / 2 ? State.RUNNING : State.STARTING));
+                        machine.id,
+                        now - machine.createdMicros >= startMicros / 2 ? State.RUNNING : State.STARTING,
+                        "",
+                        surge.contains(machine)));
             }
         }
         return new NodeListing(
-                ordered, nodes, ordered > quota ? "exceeded quota: pods" : "", managedBy, minimum, maximum);
+                ordered,
+                nodes,
+                ordered > quota ? "exceeded quota: pods" : "",
+                managedBy,
+                minimum,
+                maximum,
+                rollsOut() ? "the rollout" : "",
+                gracePeriod);
+    }
+
+    /** Begins to replace all nodes. Those of a broken template crash, while ordered ones keep the template that works. */
+    void rollOut(boolean isBroken) {
+        template = ++templates;
+        brokenTemplate = isBroken ? template : brokenTemplate;
+    }
+
+    /** Returns to the template of the oldest node. */
+    void undo() {
+        template = living().stream()
+                .mapToInt(machine -> machine.template)
+                .filter(it -> it != brokenTemplate)
+                .findFirst()
+                .orElse(++templates);
+    }
+
+    boolean rollsOut() {
+        return living().stream().anyMatch(machine -> machine.template != template);
+    }
+
+    private List<Machine> living() {
+        return machines.values().stream().filter(machine -> !machine.isEnding()).toList();
+    }
+
+    private List<Machine> surge() {
+        List<Machine> broken = living().stream()
+                .filter(machine -> machine.template == brokenTemplate)
+                .toList();
+        return !rollsOut()
+                ? List.of()
+                : broken.isEmpty() ? living().stream().skip(ordered).toList() : broken;
+    }
+
+    /** As {@code rolling.go} with {@code maxUnavailable: 0}: an old node goes only if no new one is unready. Unready old nodes go first. */
+    private void roll(long now) {
+        if (!rollsOut()) {
+            return;
+        }
+        long unreadyNew = living().stream()
+                .filter(machine -> machine.template == template && !isReady(machine))
+                .count();
+        if (live() - ordered - unreadyNew > 0) {
+            living().stream()
+                    .filter(machine -> machine.template != template)
+                    .min(Comparator.comparing(SimulatedPlatform::isReady))
+                    .ifPresent(machine -> end(machine, now + 90 * Times.SECOND));
+        } else if (live() <= ordered
+                && live() < quota
+                && living().stream()
+                                .filter(machine -> machine.template == template)
+                                .count()
+                        < ordered) {
+            add(template, now);
+        }
+    }
+
+    private static boolean isReady(Machine machine) {
+        return machine.host != null && (!machine.host.sealed || machine.host.staysReady);
     }
 
     void growTo(int count, long now) {
@@ -121,8 +204,8 @@ final class SimulatedPlatform {
 
     void remove(String id, long now) {
         Machine machine = machines.get(id);
-        if (machine != null && !machine.isEnding()) {
-            if (machine.host != null && !machine.host.replicas.isEmpty()) {
+        if (machine != null && !machine.isEnding() && !rollsOut() && !keepsNodes) {
+            if (machine.host != null && (!machine.host.replicas.isEmpty() || machine.host.callEndsMicros > now)) {
                 removedBusy.add(id);
             }
             ordered -= ordered >= live() ? 1 : 0;
@@ -145,10 +228,17 @@ final class SimulatedPlatform {
     }
 
     private void create(long now) {
-        while (live() < Math.min(ordered, quota)) {
-            String id = pool.name() + "-" + ++created;
-            machines.put(id, new Machine(id, fateLasts-- > 0 ? fate : Fate.JOIN, now));
+        while (live() - surge().size() < ordered && live() < quota) {
+            add(template == brokenTemplate ? 0 : template, now);
         }
+    }
+
+    private void add(int ofTemplate, long now) {
+        String id = pool.name() + "-" + ++created;
+        Machine machine = new Machine(
+                id, ofTemplate == brokenTemplate ? Fate.CRASH_LOOP : fateLasts-- > 0 ? fate : Fate.JOIN, now);
+        machine.template = ofTemplate;
+        machines.put(id, machine);
     }
 
     void advance(long now) {
@@ -156,7 +246,10 @@ final class SimulatedPlatform {
             long age = now - machine.createdMicros;
             boolean exits = machine.fate == Fate.EXIT && !machine.isEnding() && age >= 2 * Times.SECOND;
             ordered -= exits && ordered >= live() ? 1 : 0;
-            if (exits || now >= machine.endsMicros) {
+            boolean hasLeft = machine.template != template
+                    && machine.isEnding()
+                    && (machine.host == null || machine.host.replicas.isEmpty());
+            if (exits || hasLeft || now >= machine.endsMicros) {
                 machines.remove(machine.id);
             } else if (machine.host == null
                     && !machine.isEnding()
@@ -167,8 +260,10 @@ final class SimulatedPlatform {
                 machine.host = new SimulatedHost(nameOnNodes, id, now, offered);
                 machine.host.isSick = machine.fate == Fate.SICK;
                 machine.host.isOlder = machine.fate == Fate.OLDER;
+                machine.host.servesCallers = servesCallers;
             }
         }
+        roll(now);
         create(now);
     }
 }

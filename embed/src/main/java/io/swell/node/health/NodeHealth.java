@@ -39,6 +39,7 @@ public final class NodeHealth implements Extension {
 
     private volatile boolean leaving;
     private volatile boolean sealed;
+    private volatile boolean awaitsSuccessor;
 
     private NodeHealth(ActorSystem<?> system) {
         this.system = system;
@@ -56,7 +57,7 @@ public final class NodeHealth implements Extension {
                     parts.keySet().forEach(context::watch);
                     return Behaviors.receive(Sealed.class)
                             .onAnyMessage(event -> {
-                                sealed = true;
+                                sealed = !event.staysReady();
                                 return Behaviors.same();
                             })
                             .onSignal(Terminated.class, signal -> {
@@ -79,6 +80,16 @@ public final class NodeHealth implements Extension {
         leaving = true;
     }
 
+    /** While this is set, a node that leaves is ready all the same, since callers have no other. */
+    public void awaitsSuccessor(boolean awaits) {
+        awaitsSuccessor = awaits;
+    }
+
+    /** Whether its pool is about to remove it, so that callers should turn to other nodes. */
+    public boolean isSealed() {
+        return sealed;
+    }
+
     /** Why the node must be restarted; empty if it works. */
     public Optional<String> whyNotAlive() {
         String missing = ended;
@@ -90,8 +101,13 @@ public final class NodeHealth implements Extension {
     /** Why the node cannot do its work now; empty if it can. */
     public Optional<String> whyNotReady() {
         if (isLeaving()) {
-            return Optional.of("this node is leaving");
+            return awaitsSuccessor ? Optional.empty() : Optional.of("this node is leaving");
         }
+        return whyUnfit();
+    }
+
+    /** The same, apart from that it leaves. */
+    public Optional<String> whyUnfit() {
         if (sealed) {
             return Optional.of("this node is empty, and its pool removes it");
         }

@@ -1,5 +1,6 @@
 package io.swell.node.providers;
 
+import io.swell.node.NodeMain;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -37,6 +38,7 @@ final class ChildProcess {
         command.add(causeFile.toString());
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(Redirect.PIPE);
         JavaCommand.OPTION_VARIABLES.forEach(builder.environment()::remove);
+        builder.environment().remove(NodeMain.PLATFORM_CONFIG); // it would override the roles and ports of the child
         ChildProcess child = new ChildProcess(builder.start(), causeFile);
         child.send(config.render());
         return child;

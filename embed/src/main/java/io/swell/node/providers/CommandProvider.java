@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,6 +77,8 @@ public final class CommandProvider implements NodeProvider {
         Map<String, Node> nodes = new LinkedHashMap<>();
         String problem = "";
         String managedBy = "";
+        String rollout = "";
+        Set<String> surge = new HashSet<>();
         for (String line :
                 output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
             String[] words = line.split("\\s+", 2);
@@ -80,7 +86,7 @@ public final class CommandProvider implements NodeProvider {
             String key = words[0].toLowerCase(Locale.ROOT);
             switch (key) {
                 case "" -> {}
-                case "ordered", "minimum", "maximum" -> {
+                case "ordered", "minimum", "maximum", "grace-period" -> {
                     require(!counts.containsKey(key) && rest.matches("\\d{1,6}"), "one line '" + key + " N'", line);
                     counts.put(key, Integer.parseInt(rest));
                 }
@@ -95,10 +101,12 @@ public final class CommandProvider implements NodeProvider {
                 }
                 case "problem" -> problem = shown(rest);
                 case "managed-by" -> managedBy = shown(rest);
+                case "rollout" -> rollout = rest.isEmpty() ? "the platform's rollout" : shown(rest);
+                case "surge" -> surge.add(rest);
                 default ->
                     require(
                             false,
-                            "lines that begin with ordered, minimum, maximum, node, problem or managed-by",
+                            "lines that begin with ordered, minimum, maximum, node, problem, managed-by, rollout, surge or grace-period",
                             line);
             }
         }
@@ -107,7 +115,14 @@ public final class CommandProvider implements NodeProvider {
         int maximum = counts.getOrDefault("maximum", NodeListing.NO_MAXIMUM);
         require(minimum <= maximum, "a minimum that is not above the maximum", minimum + " and " + maximum);
         require(ordered >= 0, "a line 'ordered N'", output.isBlank() ? "nothing" : output);
-        return new NodeListing(ordered, List.copyOf(nodes.values()), problem, managedBy, minimum, maximum);
+        for (String id : surge) {
+            Node node = nodes.computeIfPresent(id, (same, it) -> new Node(id, it.state(), it.problem(), true));
+            require(node != null, "a line 'node' for each 'surge ID'", "surge " + id);
+        }
+        Optional<Duration> grace =
+                Optional.ofNullable(counts.get("grace-period")).map(Duration::ofSeconds);
+        return new NodeListing(
+                ordered, List.copyOf(nodes.values()), problem, managedBy, minimum, maximum, rollout, grace);
     }
 
     private static void require(boolean holds, String rule, String was) throws IOException {

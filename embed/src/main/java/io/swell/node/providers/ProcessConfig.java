@@ -47,6 +47,7 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
                         .toList());
         own.put("swell.management.enabled", false);
         own.put("swell.http.enabled", false);
+        own.put("swell.replica-host.serves-callers", false);
         own.put("swell.replica-host.pool", pool);
         own.put("swell.replica-host.node-id", id);
         Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));

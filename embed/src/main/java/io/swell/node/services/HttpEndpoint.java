@@ -46,6 +46,9 @@ public interface HttpEndpoint {
 
     URI url();
 
+    /** How many requests have been open for at least that time, including uploads and streams. */
+    int openFor(Duration age);
+
     /** Accepts no more connections. Completes when all calls are answered or have begun to stream, or when the limit has passed. */
     CompletionStage<Done> drain(Duration limit);
 

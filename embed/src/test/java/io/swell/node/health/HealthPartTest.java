@@ -58,7 +58,7 @@ class HealthPartTest {
     }
 
     @Test
-    void aSealedNodeIsAliveButNotReady() throws Exception {
+    void aSealedNodeIsAliveButNotReadyExceptDuringARollout() throws Exception {
         try (ManagedNode node = ManagedNode.start(
                 "akka.cluster.roles = [replica], swell.replica-host { pool = general, node-id = a }")) {
             await(node, "ready", "200 this node is ready");
@@ -69,6 +69,11 @@ class HealthPartTest {
 
             await(node, "ready", "503 this node is empty, and its pool removes it");
             assertThat(ask(node, "alive")).isEqualTo("200 this node works");
+
+            Adapter.toClassic(node.system())
+                    .actorSelection("/system/swell-replica-host")
+                    .tell(new HostCommand.SealHost(new Term(1, 1), true), akka.actor.ActorRef.noSender());
+            await(node, "ready", "200 this node is ready");
         }
     }
 

@@ -55,8 +55,20 @@ class CommandProviderTest {
                         "a policy"));
     }
 
+    @Test
+    void readsARolloutWithItsSurgeNodes() throws IOException {
+        NodeListing listing = CommandProvider.parse(
+                "ordered 1\nsurge b\nnode a running\nnode b starting\nrollout a refresh\ngrace-period 90");
+
+        assertThat(listing.rollout()).isEqualTo("a refresh");
+        assertThat(listing.nodes())
+                .containsExactly(new Node("a", State.RUNNING), new Node("b", State.STARTING, "", true));
+        assertThat(listing.gracePeriod()).contains(Duration.ofSeconds(90));
+    }
+
     @ParameterizedTest
     @CsvSource({
+        "ordered 1;surge a, for each 'surge ID'",
         "'', a line 'ordered N'",
         "node a running, a line 'ordered N'",
         "ordered -1, one line 'ordered N'",

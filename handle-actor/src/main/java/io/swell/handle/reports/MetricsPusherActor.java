@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -57,7 +58,10 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     /** Requests the present handles of the process. */
     public record GetHandles(ActorRef<Handles> replyTo) implements PusherCommand.Local {}
 
-    /** Answer to {@link GetHandles}. */
+    /** Requests those that have a call or stream now. */
+    public record GetBusyHandles(ActorRef<Handles> replyTo) implements PusherCommand.Local {}
+
+    /** Answer to {@link GetHandles} and {@link GetBusyHandles}. */
     public record Handles(List<ActorRef<HandleCommand>> refs) {}
 
     /** Requests the load since the last such request. For one recorder only, since each sample is returned once. */
@@ -80,7 +84,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     private long setToNanos;
     private boolean isSet;
 
-    private final Map<HandleId, ActorRef<HandleCommand>> handles = new HashMap<>();
+    private final Map<HandleId, RegisterHandle> handles = new HashMap<>();
     private final ProcessReports reports;
     private final LoadSampler sampler;
 
@@ -137,7 +141,11 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                 .onMessage(Due.class, due -> onDue())
                 .onMessage(PusherCommand.ReportAcknowledged.class, this::onReportAcknowledged)
                 .onMessage(PusherCommand.SnapshotNeeded.class, this::onSnapshotNeeded)
-                .onMessage(GetHandles.class, this::onGetHandles)
+                .onMessage(GetHandles.class, get -> tellHandles(get.replyTo(), handle -> true))
+                .onMessage(
+                        GetBusyHandles.class,
+                        get -> tellHandles(
+                                get.replyTo(), handle -> handle.meter().ongoing() > 0))
                 .onMessage(TakeSample.class, this::onTakeSample)
                 .onMessage(Leave.class, this::onLeave)
                 .onSignal(PostStop.class, stopped -> onPostStop())
@@ -146,7 +154,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
 
     private Behavior<PusherCommand> onRegisterHandle(RegisterHandle message) {
         getContext().watchWith(message.ref(), new HandleGone(message.handle()));
-        handles.put(message.handle(), message.ref());
+        handles.put(message.handle(), message);
         return pushIfDue(reports.register(message.handle(), message.meter()));
     }
 
@@ -173,8 +181,9 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
         return pushIfDue(reports.snapshotNeeded(message.term(), message.sequence(), message.nextInterval()));
     }
 
-    private Behavior<PusherCommand> onGetHandles(GetHandles message) {
-        message.replyTo().tell(new Handles(List.copyOf(handles.values())));
+    private Behavior<PusherCommand> tellHandles(ActorRef<Handles> replyTo, Predicate<RegisterHandle> which) {
+        replyTo.tell(new Handles(
+                handles.values().stream().filter(which).map(RegisterHandle::ref).toList()));
         return this;
     }
 

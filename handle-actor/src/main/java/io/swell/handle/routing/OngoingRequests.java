@@ -68,6 +68,18 @@ public final class OngoingRequests {
         return attempts.hasStreams();
     }
 
+    /** About how many calls and streams have been open for at least so long. Those whose callers have given up do not count. */
+    public int openFor(long nanos, long nowNanos) {
+        Attempt waiting = attempts.queue().first();
+        int open = waiting != null && waiting.call().ageNanos(nowNanos) >= nanos
+                ? attempts.queue().size()
+                : 0;
+        for (Attempt attempt : attempts.withSlots()) {
+            open += attempt.stage() != Stage.ORPHANED && attempt.call().ageNanos(nowNanos) >= nanos ? 1 : 0;
+        }
+        return open;
+    }
+
     /** Refuses a new call. */
     public void reject(Call call, Failure why, long nowNanos) {
         meter.rejected(nowNanos);

@@ -298,7 +298,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     }
 
     private void beginResponse(HttpRequest request, HttpResponse head, Phase next) {
-        isLast |= !isRequestComplete || !HttpUtil.isKeepAlive(request) || all.isDraining();
+        isLast |= !isRequestComplete
+                || !HttpUtil.isKeepAlive(request)
+                || all.isDraining()
+                || shared.health().isSealed();
         if (isLast) {
             HttpUtil.setKeepAlive(head, false);
             channel.config().setAutoRead(true);
@@ -489,6 +492,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Executor 
     boolean needsHandles() {
         Phase present = phase;
         return present != Phase.STREAMING && present != Phase.CLOSING;
+    }
+
+    /** Whether it has a request that began at least that long ago. */
+    boolean isBusyFor(long nanos, long now) {
+        Phase present = phase;
+        return present != Phase.IDLE && present != Phase.CLOSING && now - waitingSince >= nanos;
     }
 
     /** For how long the connection has been idle, or how far its request is behind the lowest rate, in nanoseconds; otherwise 0. */

@@ -53,6 +53,13 @@ final class Connections {
         return open.size();
     }
 
+    int busyFor(Duration age) {
+        long now = System.nanoTime();
+        return (int) open.stream()
+                .filter(connection -> connection.isBusyFor(age.toNanos(), now))
+                .count();
+    }
+
     int most() {
         return most;
     }

@@ -135,6 +135,11 @@ final class Server implements HttpEndpoint {
     }
 
     @Override
+    public int openFor(Duration age) {
+        return connections.busyFor(age);
+    }
+
+    @Override
     public CompletionStage<Done> drain(Duration limit) {
         if (threads.isShuttingDown()) {
             return CompletableFuture.completedFuture(Done.getInstance());

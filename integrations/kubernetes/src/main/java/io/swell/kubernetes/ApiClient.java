@@ -24,6 +24,10 @@ import javax.net.ssl.TrustManagerFactory;
 final class ApiClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Names Swell as the owner of the fields that it writes, as in a conflict that Helm or kubectl reports. */
+    private static final String FIELD_MANAGER = "swell";
+
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -63,7 +67,7 @@ final class ApiClient {
 
     private boolean write(String method, String type, String path, Object body, int expectedRefusal)
             throws IOException, InterruptedException {
-        HttpResponse<byte[]> response = send(request(path)
+        HttpResponse<byte[]> response = send(request(path + "?fieldManager=" + FIELD_MANAGER)
                 .header("Content-Type", type)
                 .method(method, BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body))));
         if (response.statusCode() == expectedRefusal) {

@@ -2,6 +2,7 @@ package io.swell.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.kubernetes.Pod.Stage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,13 @@ record DeploymentPods(JsonNode deployment, List<Pod> pods) {
 
     int replicas() {
         return deployment.at("/spec/replicas").asInt();
+    }
+
+    /** From a pod's SIGTERM to its SIGKILL, for the pods that are created from now on. */
+    Duration gracePeriod() {
+        return Duration.ofSeconds(deployment
+                .at("/spec/template/spec/terminationGracePeriodSeconds")
+                .asLong(30));
     }
 
     /** The pods that the ReplicaSet counts. */

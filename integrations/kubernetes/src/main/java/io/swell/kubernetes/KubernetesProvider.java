@@ -37,14 +37,19 @@ public final class KubernetesProvider implements NodeProvider {
     /** The status of a Deployment changes with each pod, and that makes a write of its count fail. */
     private static final int WRITE_ATTEMPTS = 5;
 
-    /** Annotations that keep Karpenter and cluster-autoscaler from evicting a pod. */
-    private static final Map<String, String> PROTECTION =
-            Map.of("karpenter.sh/do-not-disrupt", "true", "cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
+    /** Annotations that keep Karpenter and cluster-autoscaler from evicting a pod, and make a ReplicaSet delete idle ones first. */
+    private static final Map<String, String> PROTECTION = Map.of(
+            "karpenter.sh/do-not-disrupt",
+            "true",
+            "cluster-autoscaler.kubernetes.io/safe-to-evict",
+            "false",
+            Pod.DELETION_COST,
+            "1000");
 
     private static final class Removal {
         final long beganNanos;
 
-        /** Number of the listing after which it was last asked for. */
+        /** Number of the listing after which it was last asked for. The controller pauses a call that fails. */
         long listing;
 
         /** The pods that an earlier call found safe to delete. One count of ready pods could agree by chance. */
@@ -56,6 +61,7 @@ public final class KubernetesProvider implements NodeProvider {
     }
 
     private final KubernetesSettings settings;
+    private final int maxNodes;
     private final LongSupplier nanos;
     private final Map<String, Removal> removals = new HashMap<>();
     private long listings;
@@ -68,17 +74,32 @@ public final class KubernetesProvider implements NodeProvider {
 
     KubernetesProvider(NodePoolConfig pool, LongSupplier nanos) {
         this.settings = KubernetesSettings.of(pool);
+        this.maxNodes = pool.maxNodes();
         this.nanos = nanos;
     }
 
     @Override
     public NodeListing list() throws IOException, InterruptedException {
         DeploymentPods workload = read();
+        Rollout rollout = new Rollout(workload);
+        List<Pod> surge = rollout.surge();
         List<Node> nodes = workload.pods().stream()
-                .map(pod -> new Node(pod.name(), stateOf(pod), pod.problem()))
+                .map(pod -> new Node(pod.name(), stateOf(pod), pod.problem(), surge.contains(pod)))
                 .toList();
-        NodeListing listing = new NodeListing(workload.replicas(), nodes, workload.problem(), otherScaler());
-        removals.values().removeIf(removal -> removal.listing < listings - 1);
+        NodeListing listing = new NodeListing(
+                rollout.ordered(),
+                nodes,
+                workload.problem(),
+                otherScaler(),
+                0,
+                NodeListing.NO_MAXIMUM,
+                workload.rollsOut() ? "the rollout of Deployment " + settings.deployment() : "",
+                Optional.of(workload.gracePeriod()));
+        removals.keySet()
+                .retainAll(
+                        workload.rollsOut()
+                                ? List.of()
+                                : workload.active().stream().map(Pod::name).toList());
         listings++;
         return listing;
     }
@@ -106,8 +127,9 @@ public final class KubernetesProvider implements NodeProvider {
     @Override
     public void growTo(int count) throws IOException, InterruptedException {
         for (int attempt = 0; attempt < WRITE_ATTEMPTS; attempt++) {
-            JsonNode deployment = readDeployment();
-            if (deployment.at("/spec/replicas").asInt() >= count || scale(deployment, count)) {
+            DeploymentPods workload = read();
+            Rollout rollout = new Rollout(workload);
+            if (rollout.ordered() >= count || scale(workload.deployment(), rollout.replicasFor(count, maxNodes))) {
                 return;
             }
         }
@@ -165,7 +187,7 @@ public final class KubernetesProvider implements NodeProvider {
         boolean changed = false;
         for (Pod pod : workload.active()) {
             boolean leaves = leaving.contains(pod);
-            if (leaves != pod.isMarked() && (leaves || !removals.containsKey(pod.name()))) {
+            if (leaves != pod.isMarked() && (leaves || !isBeingRemoved(pod.name()))) {
                 annotate(pod.name(), Collections.singletonMap(Pod.DELETION_COST, leaves ? Pod.LOWEST_COST : null));
                 changed = true;
             }
@@ -173,10 +195,18 @@ public final class KubernetesProvider implements NodeProvider {
         return changed;
     }
 
+    private boolean isBeingRemoved(String pod) {
+        Removal removal = removals.get(pod);
+        return removal != null && removal.listing >= listings - 2;
+    }
+
     /** A pod that is no longer busy gets back what its template says. */
     @Override
     public void protect(String id, boolean busy) throws IOException, InterruptedException {
         Map<String, @Nullable String> annotations = new HashMap<>(PROTECTION);
+        if (isBeingRemoved(id)) {
+            annotations.remove(Pod.DELETION_COST);
+        }
         if (!busy) {
             JsonNode template = readDeployment().at("/spec/template/metadata/annotations");
             annotations.replaceAll((key, value) -> template.path(key).textValue());

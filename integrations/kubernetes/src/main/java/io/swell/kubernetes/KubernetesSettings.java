@@ -55,7 +55,7 @@ record KubernetesSettings(String deployment, Optional<String> namespace, Optiona
         }
         String host = environment.get("KUBERNETES_SERVICE_HOST");
         if (host == null) {
-            throw new IOException("the controller runs in no pod: set kubernetes.api-server of the pool");
+            throw new IOException("this process runs in no pod: set kubernetes.api-server of the pool");
         }
         return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
                 + environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"));

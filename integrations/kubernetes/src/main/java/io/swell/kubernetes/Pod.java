@@ -9,11 +9,12 @@ import java.util.Set;
  * What Swell needs to know of a pod.
  *
  * @param template hash of the pod template, which is the same for the pods of one ReplicaSet
+ * @param created sorts by time
  * @param runs whether all its containers run
  * @param isMarked whether it has the lowest deletion cost
  * @param problem why it does not run; empty if nothing is wrong
  */
-record Pod(String name, String template, Stage stage, boolean runs, boolean isMarked, String problem) {
+record Pod(String name, String template, String created, Stage stage, boolean runs, boolean isMarked, String problem) {
 
     /** A ReplicaSet that shrinks deletes pods in this order, and within one stage those of the lowest deletion cost. */
     enum Stage {
@@ -44,6 +45,7 @@ record Pod(String name, String template, Stage stage, boolean runs, boolean isMa
         return Optional.of(new Pod(
                 pod.at("/metadata/name").asText(),
                 template,
+                pod.at("/metadata/creationTimestamp").asText(),
                 stage,
                 stage.compareTo(Stage.UNREADY) >= 0 && runs(pod.at("/status/containerStatuses")),
                 pod.at("/metadata/annotations").path(DELETION_COST).asText().equals(LOWEST_COST),

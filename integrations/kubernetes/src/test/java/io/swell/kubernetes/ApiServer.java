@@ -66,6 +66,10 @@ final class ApiServer implements AutoCloseable {
                 .formatted(name, target)));
     }
 
+    synchronized JsonNode podList() {
+        return JSON.valueToTree(Map.of("items", pods.values()));
+    }
+
     synchronized void accept(String onlyToken) {
         token = onlyToken;
     }
@@ -89,7 +93,10 @@ final class ApiServer implements AutoCloseable {
 
     private synchronized void answer(HttpExchange exchange) throws IOException {
         JsonNode body = JSON.readTree(exchange.getRequestBody());
-        String resource = exchange.getRequestURI().toString().replaceFirst(".*/namespaces/swell/", "");
+        String resource = exchange.getRequestURI()
+                .toString()
+                .replaceFirst(".*/namespaces/swell/", "")
+                .replace("?fieldManager=swell", "");
         ObjectNode pod = pods.get(resource.replace("pods/", ""));
         if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             reply(exchange, 401, Map.of("message", "Unauthorized"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.swell.node.NodeMain;
+import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
 import io.swell.shared.config.NodePoolConfig;
@@ -29,6 +30,11 @@ class KubernetesProviderTest {
             + " [{type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'Insufficient cpu'}]}}";
     private static final String QUOTA = "{status: {conditions:"
             + " [{type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message: 'exceeded quota'}]}}";
+
+    private static final String NO_IMAGE =
+            "{status: {phase: 'Pending', containerStatuses: [{state: {waiting: {reason: 'ErrImagePull'}}}]}}";
+    private static final String NEW_TEMPLATE =
+            "{metadata: {creationTimestamp: '2026-01-02T00:00:00Z', labels: {'pod-template-hash': 'b'}, ownerReferences: [{name: 'nodes-b'}]}}";
 
     @TempDir
     private Path account;
@@ -83,13 +89,99 @@ class KubernetesProviderTest {
     }
 
     @Test
-    void waitsForARolloutAndNamesItAfterAMinute() throws Exception {
-        api.pod("busy", "{metadata: {labels: {'pod-template-hash': 'b'}, ownerReferences: [{name: 'nodes-b'}]}}");
+    void removesNothingDuringARollout() throws Exception {
+        api.pod("busy", NEW_TEMPLATE);
+        keepRemoving("empty");
+
+        assertThat(api.replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void namesARemovalThatWaitsAfterAMinuteAlsoIfItIsCalledRarely() throws Exception {
+        api.pod("empty", READY);
+        api.counts(2, 2, 2);
         keepRemoving("empty");
         nanos += Duration.ofSeconds(61).toNanos();
 
-        assertThatThrownBy(() -> provider.remove("empty")).hasMessageContaining("a rollout runs");
-        assertThat(api.replicas()).isEqualTo(2);
+        for (int call = 0; call < 3; call++) {
+            assertThatThrownBy(() -> provider.remove("empty")).hasMessageContaining("it is still ready");
+            for (int listing = 0; listing < 20; listing++) {
+                provider.list();
+            }
+        }
+    }
+
+    @Test
+    void listsARolloutAndItsSurgePod() throws Exception {
+        assertThat(provider.list().rollout()).isEmpty();
+        surge("new", PENDING);
+
+        NodeListing listing = provider.list();
+        provider.growTo(3);
+
+        assertThat(listing.rollout()).isEqualTo("the rollout of Deployment nodes");
+        assertThat(listing.ordered()).isEqualTo(2);
+        assertThat(listing.nodes())
+                .filteredOn(Node::isSurge)
+                .extracting(Node::id)
+                .containsExactly("new");
+        assertThat(api.replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void duringABrokenRolloutItRaisesTheCountUntilTheWorkingReplicaSetGetsAPod() throws Exception {
+        api.pod("empty", "{status: {phase: 'Succeeded'}}");
+        api.counts(1, 2, 1);
+        surge("typo", NO_IMAGE);
+
+        provider.growTo(2);
+        assertThat(api.replicas())
+                .as("at 2, the new pod would have the broken template")
+                .isEqualTo(3);
+
+        surge("second-typo", PENDING);
+        api.pod("ordered", PENDING);
+        provider.growTo(2);
+        assertThat(api.replicas()).isEqualTo(3);
+        assertThat(provider.list().ordered()).isEqualTo(2);
+        assertThat(provider.list().nodes())
+                .filteredOn(Node::isSurge)
+                .extracting(Node::id)
+                .containsExactly("typo", "second-typo");
+    }
+
+    @Test
+    void aLargerWorkingReplicaSetGetsTheNextPodAnyway() throws Exception {
+        surge("typo", NO_IMAGE);
+
+        provider.growTo(3);
+
+        assertThat(api.replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void listsTheGracePeriodOfNewPods() throws Exception {
+        api.deployment("{spec: {template: {spec: {terminationGracePeriodSeconds: 450}}}}");
+
+        assertThat(provider.list().gracePeriod()).contains(Duration.ofSeconds(450));
+    }
+
+    @Test
+    void discoveryFindsOnlyPodsInWhichSwellRuns() {
+        String status =
+                "{status: {podIP: '%s', containerStatuses: [{name: 'proxy', state: {running: {}}}, {name: 'swell', state: {%s: {}}}]}}";
+        api.pod("busy", status.formatted("127.0.0.2", "running"));
+        api.pod("crashed", status.formatted("127.0.0.3", "waiting"));
+        api.pod("ending", status.formatted("127.0.0.4", "running"));
+        api.pod("ending", "{metadata: {deletionTimestamp: 'now'}}");
+
+        assertThat(PodDiscovery.addresses(api.podList(), "swell")).containsExactly("127.0.0.2");
+    }
+
+    private void surge(String pod, String status) {
+        api.deployment("{spec: {strategy: {rollingUpdate: {maxSurge: 1}}}}");
+        api.pod(pod, NEW_TEMPLATE);
+        api.pod(pod, status);
     }
 
     @Test
@@ -203,7 +295,8 @@ class KubernetesProviderTest {
 
         provider.protect("gone", true);
         provider.protect("busy", true);
-        assertThat(api.annotations("busy")).isEqualTo(Map.of(evict, "false", "karpenter.sh/do-not-disrupt", "true"));
+        assertThat(api.annotations("busy"))
+                .isEqualTo(Map.of(evict, "false", "karpenter.sh/do-not-disrupt", "true", Pod.DELETION_COST, "1000"));
 
         provider.protect("busy", false);
         assertThat(api.annotations("busy")).isEqualTo(Map.of(evict, "true"));

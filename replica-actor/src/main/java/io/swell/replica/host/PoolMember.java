@@ -9,6 +9,11 @@ final class PoolMember {
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
     private boolean sealed;
+    private boolean staysReady;
+    /** Whether a load balancer may still send calls, because it has not noticed that this node is sealed. */
+    private boolean expectsCalls;
+
+    private int inTransit;
     private int reportedAtRisk;
 
     PoolMember(ReplicaHostSettings settings, ReplicaInventory inventory) {
@@ -27,6 +32,21 @@ final class PoolMember {
         return seals;
     }
 
+    /** Sets whether the sealed host passes its readiness probe, and returns whether that is new. */
+    boolean staysReady(boolean stays) {
+        boolean changes = sealed && stays != staysReady;
+        staysReady = sealed && stays;
+        return changes;
+    }
+
+    void expectCalls(boolean expects) {
+        expectsCalls = expects && settings.servesCallers();
+    }
+
+    void inTransit(int calls) {
+        inTransit = calls;
+    }
+
     boolean isSealed() {
         return sealed;
     }
@@ -38,15 +58,24 @@ final class PoolMember {
 
     HostNode toReport() {
         if (!hasPool()) {
-            return new HostNode("", "", false, false, 0, settings.zone());
+            return new HostNode("", "", false, false, 0, settings.zone(), settings.servesCallers());
         }
         reportedAtRisk = atRisk();
         boolean withoutDeadline = inventory.all().stream().anyMatch(HostedEntry::drainsWithoutDeadline);
         return new HostNode(
-                settings.pool(), settings.nodeId(), sealed, withoutDeadline, reportedAtRisk, settings.zone());
+                settings.pool(),
+                settings.nodeId(),
+                sealed,
+                withoutDeadline,
+                reportedAtRisk,
+                settings.zone(),
+                settings.servesCallers());
     }
 
+    /** No sum, since a call that entered here may also run here. */
     private int atRisk() {
-        return inventory.all().stream().mapToInt(HostedEntry::requestsAtRisk).sum();
+        int running =
+                inventory.all().stream().mapToInt(HostedEntry::requestsAtRisk).sum();
+        return Math.max(running, Math.max(inTransit, expectsCalls ? 1 : 0));
     }
 }

@@ -65,8 +65,15 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
      */
     public record Leave(Duration limit, ActorRef<Done> replyTo) implements HostCommand.Local {}
 
-    /** Published on the event stream: the host is empty and stays so, and its node is about to be removed. */
-    public record Sealed() {}
+    /**
+     * Published on the event stream: the host is empty and stays so, and its node is about to be removed.
+     *
+     * @param staysReady whether the node takes calls for now, since its platform's rollout waits for it
+     */
+    public record Sealed(boolean staysReady) {}
+
+    /** So many long calls have entered at this node and are still open. Its pool does not remove it while there is one. */
+    public record CallsInTransit(int count) implements HostCommand.Local {}
 
     /** From now on the host measures its processors, reports their use, and protects them. */
     public record Measure(ProcessGauge process) implements HostCommand.Local {}
@@ -76,9 +83,13 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     /** Time for interrupted code to clean up. */
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(5);
 
+    /** For a load balancer to notice a failing readiness probe, and for the last calls that it sent to count as long. */
+    private static final Duration UNTIL_CALLS_STOP = Duration.ofSeconds(15);
+
     private enum Tick implements HostCommand.Local {
         READ_METRICS,
         COUNT_REQUESTS,
+        CALLS_HAVE_STOPPED,
         CONTROLLER_IS_SILENT,
         REPLACEMENT_TIME_PASSED,
         LIMIT_PASSED
@@ -153,7 +164,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(DrainReplica.class, order -> accepts(order.term(), order), this::onDrain)
                 .onMessage(StopReplica.class, order -> accepts(order.term(), order), this::onStop)
                 .onMessage(ReconfigureReplica.class, order -> accepts(order.term(), order), this::onReconfigure)
-                .onMessage(SealHost.class, order -> accepts(order.term(), order), order -> onSeal())
+                .onMessage(SealHost.class, order -> accepts(order.term(), order), this::onSeal)
                 .onMessage(CountRequests.class, order -> accepts(order.term(), order), this::onCount)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
@@ -168,6 +179,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
                 .onMessage(CheckProcessors.class, this::onCheckProcessors)
+                .onMessage(CallsInTransit.class, this::onCallsInTransit)
+                .onMessageEquals(Tick.CALLS_HAVE_STOPPED, this::onCallsHaveStopped)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
@@ -252,17 +265,32 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         }
     }
 
-    private Behavior<HostCommand> onSeal() {
-        if (member.seal()) {
+    private Behavior<HostCommand> onSeal(SealHost order) {
+        boolean isNew = member.seal();
+        if (isNew) {
             getContext()
                     .getLog()
                     .info(
                             "This node is empty and takes no more replicas; its pool removes it. pool={}",
                             settings.pool());
-            getContext().getSystem().eventStream().tell(new EventStream.Publish<>(new Sealed()));
+        }
+        if (member.staysReady(order.staysReady()) || isNew) {
+            member.expectCalls(true);
+            timers.startSingleTimer(Tick.CALLS_HAVE_STOPPED, UNTIL_CALLS_STOP);
+            getContext().getSystem().eventStream().tell(new EventStream.Publish<>(new Sealed(order.staysReady())));
         }
         reports.changed();
         return this;
+    }
+
+    private Behavior<HostCommand> onCallsHaveStopped() {
+        member.expectCalls(false);
+        return onCountDue();
+    }
+
+    private Behavior<HostCommand> onCallsInTransit(CallsInTransit calls) {
+        member.inTransit(calls.count());
+        return onCountDue();
     }
 
     private Behavior<HostCommand> onCountDue() {

@@ -81,6 +81,19 @@ final class ReplicaHostPoolTest {
     }
 
     @Test
+    void aSealedHostReportsTheCallsThatRunThroughIt() {
+        fixture.host.tell(new ReplicaHostActor.CallsInTransit(2));
+        fixture.acknowledge(fixture.nextReport());
+        HostReport sealed = seal();
+        fixture.acknowledge(sealed);
+        assertThat(sealed.node()).contains(new HostNode("general", "pod-1", true, false, 2));
+
+        fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
+
+        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+    }
+
+    @Test
     void aHostWithAReplicaRefusesToBeSealed() {
         fixture.running(A);
 

@@ -60,6 +60,7 @@ public final class DeploymentText {
 
     /** Swell's defaults. {@code ConfigFactory.defaultReference()} would add the system properties of this process. */
     private static final Config REFERENCE = ConfigFactory.defaultReferenceUnresolved()
+            .resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true))
             .withOnlyPath(DeploymentsReader.DEFAULTS)
             .resolve(ConfigResolveOptions.noSystem());
 

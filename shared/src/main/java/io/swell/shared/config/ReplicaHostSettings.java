@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * @param nodeId under which the pool's provider lists this process; empty without a pool
  * @param zone nodes that may fail together have the same one; empty for none
  * @param processorGuard whether concurrency is limited while many threads wait for a processor
+ * @param servesCallers whether calls enter the cluster through this process
  */
 public record ReplicaHostSettings(
         ResourceAmounts resources,
@@ -29,7 +30,8 @@ public record ReplicaHostSettings(
         String pool,
         String nodeId,
         String zone,
-        boolean processorGuard) {
+        boolean processorGuard,
+        boolean servesCallers) {
 
     /** That of a host name, and of a pod. */
     private static final int LONGEST_ID = 253;
@@ -53,6 +55,19 @@ public record ReplicaHostSettings(
                 .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
                 .that(zone.length() <= LONGEST_ID, "zone", "must have at most 253 characters", zone)
                 .orThrow();
+    }
+
+    /** Of a process without callers of its own. */
+    public ReplicaHostSettings(
+            ResourceAmounts resources,
+            Duration reportInterval,
+            String dispatcher,
+            Duration replacementTimeout,
+            String pool,
+            String nodeId,
+            String zone,
+            boolean processorGuard) {
+        this(resources, reportInterval, dispatcher, replacementTimeout, pool, nodeId, zone, processorGuard, false);
     }
 
     /** With the processor guard. */
@@ -95,6 +110,7 @@ public record ReplicaHostSettings(
                 section.read("pool", NAME),
                 section.read("node-id", NAME),
                 section.read("zone", NAME),
-                section.read("processor-guard", ValueType.TRUTH)));
+                section.read("processor-guard", ValueType.TRUTH),
+                section.read("serves-callers", ValueType.TRUTH)));
     }
 }

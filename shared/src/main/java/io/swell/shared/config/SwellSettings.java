@@ -141,6 +141,7 @@ public record SwellSettings(
             // Only for their problems; nodes read these again when they start.
             ClusterSettings.read(swell.section("cluster"));
             HttpSettings.read(swell.section("http"));
+            swell.duration("longest-job"); // deployments have it as their default
             ConfigSection values = swell.section("values");
             boolean copiesLocal = values.read("copy-local", ValueType.TRUTH);
             values.build(() -> copiesLocal);

@@ -38,9 +38,19 @@ public sealed interface HostCommand {
 
     /**
      * If the host has no replica, it refuses all starts from now on, for any controller, so that its node can be removed. Only for
-     * a host that has named its pool.
+     * a host that has named its pool. It is repeated until the node is removed.
+     *
+     * @param staysReady whether the node passes its readiness probe for now: a platform's rollout waits for ever for an unready node
      */
-    record SealHost(Term term) implements HostCommand, WireMessage {}
+    record SealHost(Term term, boolean staysReady) implements HostCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public SealHost {}
+
+        public SealHost(Term term) {
+            this(term, false);
+        }
+    }
 
     /** Take another {@code handler-config}, and report its version. Only for a replica that is reported as reconfigurable. */
     record ReconfigureReplica(Term term, ReplicaId replica, String version, String handlerConfig)

@@ -201,7 +201,7 @@ class WireRoundTripTest {
                         prefix + "HostCommand$IntroduceController[term, controller]",
                         prefix + "HostCommand$StartReplica[term, replica, spec]",
                         prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline]",
-                        prefix + "HostCommand$SealHost[term]",
+                        prefix + "HostCommand$SealHost[term, staysReady]",
                         prefix + "HostCommand$StopReplica[term, replica]",
                         prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",
                         prefix + "HostCommand$CountRequests[term, deployment]",

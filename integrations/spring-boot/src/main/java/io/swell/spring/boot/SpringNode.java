@@ -21,13 +21,15 @@ import java.util.Optional;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * The node of an application context. It starts when it is created, so that beans can inject clients; its replicas start and drain
  * with the context's lifecycle.
  */
-final class SpringNode implements SmartLifecycle, DisposableBean {
+final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationListener<ContextClosedEvent> {
 
     /**
      * Higher phases stop first. Message listeners and the web server, which may still call, are within 2,048 of the default;
@@ -116,6 +118,16 @@ final class SpringNode implements SmartLifecycle, DisposableBean {
         checks.afterSingletons(swell, broken);
         isRunning = true;
         instances.contextStarted(true);
+    }
+
+    /** Comes before the web server stops, which on a node of a pool must go on until callers have another node. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        boolean isOwnContext = beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory());
+        if (isOwnContext
+                && !swell.system().getWhenTerminated().toCompletableFuture().isDone()) {
+            swell.beginLeaving().toCompletableFuture().join();
+        }
     }
 
     /** Blocks, so that {@code spring.lifecycle.timeout-per-shutdown-phase} does not cut the replicas' time short. */

@@ -9,17 +9,31 @@ import com.fasterxml.jackson.annotation.JsonCreator;
  * @param id under which the pool's provider lists the node
  * @param sealed whether the host is empty and refuses all starts, for ever
  * @param drainsWithoutDeadline whether one of its replicas does; a new controller must not end it
- * @param requestsAtRisk requests in progress that the end of the node might cut off; reported when it halves or doubles
+ * @param requestsAtRisk requests in progress that the end of the node might cut off, at its replicas or on their way through it;
+ *     reported when it halves or doubles
  * @param zone empty for none
+ * @param servesCallers whether calls enter the cluster through it; false from a host of version 0.3
  */
 public record HostNode(
-        String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk, String zone) {
+        String pool,
+        String id,
+        boolean sealed,
+        boolean drainsWithoutDeadline,
+        int requestsAtRisk,
+        String zone,
+        boolean servesCallers) {
 
     /** Of a node in no pool. */
     public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostNode {}
+
+    /** Of a node without callers of its own. */
+    public HostNode(
+            String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk, String zone) {
+        this(pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, false);
+    }
 
     /** Of a node in no zone. */
     public HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {

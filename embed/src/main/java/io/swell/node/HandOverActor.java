@@ -1,0 +1,136 @@
+package io.swell.node;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import io.swell.node.health.NodeHealth;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a pool's node open for callers, after it is told to end, until another node of the pool takes their calls. Each such node is
+ * registered with the receptionist while it is ready. The last one goes on passing its readiness probe, since Kubernetes sends
+ * connections to a terminating pod that does so if a Service has no other.
+ */
+final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
+
+    /** Only sent within the process. */
+    sealed interface Command {}
+
+    /** The node is told to end. The answer comes when it may close its port, at the latest after the limit. */
+    record Begin(Duration limit, ActorRef<Done> replyTo) implements Command {}
+
+    private record Listed(Receptionist.Listing listing) implements Command {}
+
+    private enum Tick implements Command {
+        CHECK_READINESS,
+        CALLERS_HAVE_MOVED,
+        LIMIT_PASSED
+    }
+
+    /** For a load balancer to follow a change, and for the news that the other node ends too. */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HandOverActor.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+    private final TimerScheduler<Command> timers;
+    private final ServiceKey<Command> key;
+    private final NodeHealth health;
+    private boolean isRegistered;
+    private boolean hasSuccessor;
+    private @Nullable ActorRef<Done> waiting;
+
+    static Behavior<Command> create(String pool) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new HandOverActor(context, timers, pool)));
+    }
+
+    private HandOverActor(ActorContext<Command> context, TimerScheduler<Command> timers, String pool) {
+        super(context);
+        this.timers = timers;
+        this.key = ServiceKey.create(Command.class, "swell-ready-in-" + pool);
+        this.health = NodeHealth.get(context.getSystem());
+        context.getSystem()
+                .receptionist()
+                .tell(Receptionist.subscribe(key, context.messageAdapter(Receptionist.Listing.class, Listed::new)));
+        timers.startTimerWithFixedDelay(Tick.CHECK_READINESS, CHECK_INTERVAL);
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Begin.class, this::onBegin)
+                .onMessage(Listed.class, this::onListed)
+                .onMessageEquals(Tick.CHECK_READINESS, this::onCheckReadiness)
+                .onMessageEquals(Tick.CALLERS_HAVE_MOVED, this::finish)
+                .onMessageEquals(Tick.LIMIT_PASSED, this::finish)
+                .build();
+    }
+
+    private Behavior<Command> onCheckReadiness() {
+        register(waiting == null && health.whyNotReady().isEmpty());
+        return this;
+    }
+
+    private void register(boolean registers) {
+        if (registers == isRegistered) {
+            return;
+        }
+        isRegistered = registers;
+        ActorRef<Command> self = getContext().getSelf();
+        getContext()
+                .getSystem()
+                .receptionist()
+                .tell(registers ? Receptionist.register(key, self) : Receptionist.deregister(key, self));
+    }
+
+    private Behavior<Command> onListed(Listed listed) {
+        boolean hasOther = listed.listing().getServiceInstances(key).stream()
+                .anyMatch(node -> !node.equals(getContext().getSelf()));
+        if (hasOther != hasSuccessor) {
+            hasSuccessor = hasOther;
+            if (waiting != null) {
+                awaitSuccessor();
+            }
+        }
+        return this;
+    }
+
+    private Behavior<Command> onBegin(Begin begin) {
+        waiting = begin.replyTo();
+        if (health.whyUnfit().isPresent()) {
+            return finish(); // it was not ready, so it gets no calls
+        }
+        register(false);
+        timers.startSingleTimer(Tick.LIMIT_PASSED, begin.limit());
+        awaitSuccessor();
+        return this;
+    }
+
+    private void awaitSuccessor() {
+        if (hasSuccessor) {
+            timers.startSingleTimer(Tick.CALLERS_HAVE_MOVED, SETTLING);
+        } else {
+            timers.cancel(Tick.CALLERS_HAVE_MOVED);
+            health.awaitsSuccessor(true);
+            LOG.info("This is the last node of its pool that takes calls; it does so until another is ready.");
+        }
+    }
+
+    private Behavior<Command> finish() {
+        health.awaitsSuccessor(false);
+        if (waiting != null) {
+            waiting.tell(Done.getInstance());
+        }
+        return Behaviors.stopped();
+    }
+}

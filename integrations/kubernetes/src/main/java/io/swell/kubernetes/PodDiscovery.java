@@ -1,0 +1,93 @@
+package io.swell.kubernetes;
+
+import akka.actor.ExtendedActorSystem;
+import akka.discovery.Lookup;
+import akka.discovery.ServiceDiscovery;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+import scala.concurrent.Future;
+import scala.concurrent.duration.FiniteDuration;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
+
+/**
+ * Finds the other pods of the cluster for Cluster Bootstrap. Akka Management's own method cannot reach an API server that requires
+ * TLS 1.3, and never renews the token of the service account.
+ */
+public final class PodDiscovery extends ServiceDiscovery {
+
+    private final KubernetesSettings account;
+    private final String selector;
+    private final String container;
+    private final Executor blocking;
+    private @Nullable ApiClient client;
+
+    /** Called by Akka. */
+    public PodDiscovery(ExtendedActorSystem system) {
+        Config config = system.settings().config().getConfig("akka.discovery.swell-pods");
+        this.account = new KubernetesSettings(
+                "", Optional.empty(), Optional.empty(), Path.of(config.getString("service-account")));
+        this.selector = config.getString("label-selector");
+        this.container = config.getString("container");
+        this.blocking = system.dispatchers().lookup("akka.actor.default-blocking-io-dispatcher");
+    }
+
+    @Override
+    public Future<Resolved> lookup(Lookup lookup, FiniteDuration timeout) {
+        return FutureConverters.asScala(CompletableFuture.supplyAsync(
+                () -> new Resolved(
+                        lookup.serviceName(),
+                        CollectionConverters.asScala(find()).toList()),
+                blocking));
+    }
+
+    private synchronized List<ResolvedTarget> find() {
+        try {
+            if (client == null) {
+                client = new ApiClient(account.findServer(System.getenv()), account.serviceAccount());
+            }
+            JsonNode pods = client.get("/api/v1/namespaces/" + account.findNamespace() + "/pods?labelSelector="
+                    + URLEncoder.encode(selector, StandardCharsets.UTF_8));
+            List<ResolvedTarget> targets = new ArrayList<>();
+            for (String address : addresses(pods, container)) {
+                targets.add(new ResolvedTarget(address, Option.empty(), Option.apply(InetAddress.getByName(address))));
+            }
+            return targets;
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
+        }
+    }
+
+    /** Leaves out pods that end, or whose container does not run: the others would wait for their answer before they form a cluster. */
+    static List<String> addresses(JsonNode podList, String container) {
+        List<String> addresses = new ArrayList<>();
+        for (JsonNode pod : podList.path("items")) {
+            String address = pod.at("/status/podIP").asText();
+            boolean runs = false;
+            for (JsonNode status : pod.at("/status/containerStatuses")) {
+                runs |= status.path("name").asText().equals(container)
+                        && status.path("state").has("running");
+            }
+            if (runs && !address.isEmpty() && !pod.path("metadata").hasNonNull("deletionTimestamp")) {
+                addresses.add(address);
+            }
+        }
+        return addresses;
+    }
+}
