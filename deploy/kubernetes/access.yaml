@@ -1,9 +1,15 @@
-# Pods find each other through the API server.
+# Rendered from deploy/helm/swell by `npm run render` in check/.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: swell
 ---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: swell-controller
+---
+# Pods find each other through the API server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -13,25 +19,8 @@ rules:
     resources: [pods]
     verbs: [list]
 ---
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: swell
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: Role
-  name: swell
-subjects:
-  - kind: ServiceAccount
-    name: swell
----
-# The controllers also add and remove the pods of swell-node. Whoever may patch a pod can change its image, so no pod that runs
+# The controllers also add and remove the pods of pools. Whoever may patch a pod can change its image, so no pod that runs
 # handlers has this account.
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: swell-controller
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -49,10 +38,22 @@ rules:
     resources: [deployments/scale]
     resourceNames: [swell-node]
     verbs: [update]
-  # If one of them scales swell-node, Swell does not.
+  # If one of them scales a pool, Swell does not.
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]
     verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: swell
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: swell
+subjects:
+  - kind: ServiceAccount
+    name: swell
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,5 +1,18 @@
-# Three pods, one of which runs the controller. They run no replicas, so they need not be scaled. A StatefulSet, since each
-# keeps targets and orders on its own disk.
+# Rendered from deploy/helm/swell by `npm run render` in check/.
+# One at a time, so that a majority always runs.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: swell-controller
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: swell
+      app.kubernetes.io/component: controller
+---
+# One of these pods runs the controller. They run no replicas, so they need not be scaled. A StatefulSet, since each keeps
+# targets and overrides on its own disk.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,12 +38,6 @@ spec:
     spec:
       serviceAccountName: swell-controller
       terminationGracePeriodSeconds: 120
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -39,16 +46,29 @@ spec:
             matchLabels:
               app.kubernetes.io/name: swell
               app.kubernetes.io/component: controller
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: swell
-          image: swell
-          args: [node, --config, /etc/swell/application.conf, --role, controller]
+          image: "swell"
+          imagePullPolicy: IfNotPresent
+          args: ["node","--config","/etc/swell/application.conf"]
           env:
+            - { name: SWELL_PLATFORM_CONFIG, value: /etc/swell/platform.conf }
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            - { name: POD_ROLE, value: controller }
+            - { name: SERVE_HTTP, value: "false" }
+            - { name: SERVE_CALLERS, value: "false" }
             # Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap.
-            - name: SWELL_JAVA_OPTS
-              value: -XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60
+            - name: JAVA_TOOL_OPTIONS
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }
@@ -61,19 +81,28 @@ spec:
             httpGet: { path: /alive, port: management }
             timeoutSeconds: 5
             failureThreshold: 6
+          # An empty pod of a pool fails this probe before it is removed.
           readinessProbe:
             httpGet: { path: /ready, port: management }
-            periodSeconds: 5
+            periodSeconds: 2
             timeoutSeconds: 5
+          # Lets `swell status` quote why a pod has crashed.
+          terminationMessagePolicy: FallbackToLogsOnError
           resources:
-            requests: { cpu: 250m, memory: 512Mi }
-            limits: { memory: 512Mi }
+            limits:
+              memory: 512Mi
+            requests:
+              cpu: 250m
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: state, mountPath: /var/lib/swell }
+            - { name: config, mountPath: /etc/swell/platform.conf, subPath: platform.conf }
             - { name: config, mountPath: /etc/swell/application.conf, subPath: application.conf }
             - { name: tokens, mountPath: /etc/swell/tokens }
             - { name: tls, mountPath: /etc/swell/tls }
@@ -82,7 +111,9 @@ spec:
         - name: config
           configMap: { name: swell }
         - name: tokens
-          secret: { secretName: swell-tokens, defaultMode: 0440 }
+          secret:
+            secretName: swell-tokens
+            defaultMode: 0440
         - name: tls
           secret: { secretName: swell-tls, defaultMode: 0440, optional: true }
         - name: tmp
@@ -93,15 +124,3 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 1Gi } }
----
-# One at a time, so that a majority always runs.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: swell-controller
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: swell
-      app.kubernetes.io/component: controller

@@ -13,6 +13,7 @@ configMapGenerator:
   - name: swell
     files:
       - application.conf
+      - platform.conf
 images:
   - name: swell
     newName: registry.example/swell

@@ -1,33 +1,5 @@
-apiVersion: v1
-kind: Service
-metadata:
-  name: swell
-  labels:
-    app.kubernetes.io/name: swell
-spec:
-  # Selects the controllers' pods: each answers for the whole cluster.
-  clusterIP: None
-  selector:
-    app.kubernetes.io/name: swell
-    app.kubernetes.io/component: controller
-  ports:
-    - { name: management, port: 25580, targetPort: management }
----
-# For callers. Each pod serves all deployments that have http = true, wherever their replicas run.
-apiVersion: v1
-kind: Service
-metadata:
-  name: swell-http
-  labels:
-    app.kubernetes.io/name: swell
-spec:
-  selector:
-    app.kubernetes.io/name: swell
-    app.kubernetes.io/component: node
-  ports:
-    - { name: http, port: 80, targetPort: http }
----
-# Pods of all namespaces may call, with a token.
+# Rendered from deploy/helm/swell by `npm run render` in check/.
+# Pods of all namespaces may call.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -63,10 +35,39 @@ spec:
       ports:
         - { port: cluster }
         - { port: bootstrap }
-    # Metrics, and manual orders with a token.
+    # Metrics, and overrides with a token.
     - from:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
       ports:
         - { port: management }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: swell
+  labels:
+    app.kubernetes.io/name: swell
+spec:
+  # Selects the controllers' pods: each answers for the whole cluster.
+  clusterIP: None
+  selector:
+    app.kubernetes.io/name: swell
+    app.kubernetes.io/component: controller
+  ports:
+    - { name: management, port: 25580, targetPort: management }
+---
+# For callers. Each pod serves all deployments, wherever their replicas run.
+apiVersion: v1
+kind: Service
+metadata:
+  name: swell-http
+  labels:
+    app.kubernetes.io/name: swell
+spec:
+  selector:
+    app.kubernetes.io/name: swell
+    app.kubernetes.io/component: node
+  ports:
+    - { name: http, port: 80, targetPort: http }

@@ -1,11 +1,27 @@
-# The pods that run replicas: the pool `general` of application.conf. Swell adds and removes them. They are not spread over
-# machines, so that machines can become empty.
+# Rendered from deploy/helm/swell by `npm run render` in check/.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: swell-node
+spec:
+  maxUnavailable: 1
+  # Otherwise a pod that crashes would keep its machine from being drained.
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: swell
+      app.kubernetes.io/component: node
+---
+# The pods that run replicas: the pool `general`. Swell adds and removes them. They are not spread over machines, so that
+# machines can become empty.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: swell-node
+  labels:
+    swell.io/pool: "general"
 spec:
-  # Without the key replicas, so that applying this file does not undo the scaling.
+  # Without the key replicas, so that an update does not undo the scaling.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -23,41 +39,41 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: swell
-      # Replicas are replaced on other pods and finish their requests: docs/restarts.md.
-      terminationGracePeriodSeconds: 120
+      # An upper limit: a pod ends as soon as its jobs have. Swell warns if this is too short for swell.longest-job.
+      terminationGracePeriodSeconds: 3750
+      enableServiceLinks: false
       securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        seccompProfile: { type: RuntimeDefault }
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: swell
-          image: swell
-          args: [node, --config, /etc/swell/application.conf, --role, handle, --role, replica]
+          image: "swell"
+          imagePullPolicy: IfNotPresent
+          args: ["node","--config","/etc/swell/application.conf"]
           env:
+            - { name: SWELL_PLATFORM_CONFIG, value: /etc/swell/platform.conf }
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
-            - name: SERVE_HTTP
-              value: "true"
-            - name: SWELL_POOL
-              value: general
+            - { name: POD_ROLE, value: replica }
+            - { name: SERVE_HTTP, value: "true" }
+            - { name: SERVE_CALLERS, value: "true" }
+            - { name: SWELL_POOL, value: "general" }
             - name: SWELL_NODE_ID
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            # Otherwise Java would count all processors of the machine, and the node would offer them to replicas.
-            - name: CPUS
-              valueFrom: { resourceFieldRef: { resource: requests.cpu } }
-            - name: SWELL_JAVA_OPTS
-              value: -XX:ActiveProcessorCount=$(CPUS) -XX:MaxRAMPercentage=70
+            # What the pod offers to replicas: as much as it requests, and as its pool declares.
+            - { name: POD_CPU, value: "2" }
+            # Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap.
+            - name: JAVA_TOOL_OPTIONS
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=70"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }
             - { name: management, containerPort: 25580 }
             - { name: http, containerPort: 8000 }
-          # Kubernetes sends new connections to a pod for a moment after it has begun to end.
-          lifecycle:
-            preStop:
-              exec: { command: [sleep, "5"] }
           startupProbe:
             httpGet: { path: /alive, port: management }
             periodSeconds: 2
@@ -66,22 +82,27 @@ spec:
             httpGet: { path: /alive, port: management }
             timeoutSeconds: 5
             failureThreshold: 6
-          # An empty pod fails this probe before it is removed.
+          # An empty pod of a pool fails this probe before it is removed.
           readinessProbe:
             httpGet: { path: /ready, port: management }
             periodSeconds: 2
             timeoutSeconds: 5
           # Lets `swell status` quote why a pod has crashed.
           terminationMessagePolicy: FallbackToLogsOnError
-          # The pool's resources in application.conf must not be more than this.
           resources:
-            requests: { cpu: "2", memory: 2Gi }
-            limits: { memory: 2Gi }
+            limits:
+              memory: 2048Mi
+            requests:
+              cpu: "2"
+              memory: 2048Mi
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
           volumeMounts:
+            - { name: config, mountPath: /etc/swell/platform.conf, subPath: platform.conf }
             - { name: config, mountPath: /etc/swell/application.conf, subPath: application.conf }
             - { name: tokens, mountPath: /etc/swell/tokens }
             - { name: tls, mountPath: /etc/swell/tls }
@@ -90,21 +111,10 @@ spec:
         - name: config
           configMap: { name: swell }
         - name: tokens
-          secret: { secretName: swell-tokens, defaultMode: 0440 }
+          secret:
+            secretName: swell-tokens
+            defaultMode: 0440
         - name: tls
           secret: { secretName: swell-tls, defaultMode: 0440, optional: true }
         - name: tmp
           emptyDir: {}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: swell-node
-spec:
-  maxUnavailable: 1
-  # Otherwise a pod that crashes would keep its machine from being drained.
-  unhealthyPodEvictionPolicy: AlwaysAllow
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: swell
-      app.kubernetes.io/component: node

@@ -1,7 +1,8 @@
-// Renders what `kubectl apply -k` would send, validates it against the published schemas, and checks that selectors, ports
-// and volumes refer to existing objects. Needs kubectl, but no cluster.
+// Checks the Helm chart and the files for kubectl: that these files are what the chart renders, that both pass the published schemas,
+// and that selectors, ports and volumes refer to existing objects. With --write it renders the files first. Needs helm and kubectl,
+// but no cluster.
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseAllDocuments } from "yaml";
@@ -15,14 +16,61 @@ const PACKAGES = {
   "cert-manager.io": "@kubernetes-models/cert-manager",
 };
 
-const objects = FOLDERS.flatMap((folder) => {
-  const yaml = execFileSync("kubectl", ["kustomize", join(here, "..", folder)], { encoding: "utf8" });
-  return parseAllDocuments(yaml, { version: "1.1" }).map((document) => document.toJS());
-});
+const CHART = join(here, "../../helm/swell");
+const FOR_KUBECTL = join(here, "kubectl-values.yaml");
+const EVERY_VALUE = join(here, "all-values.yaml");
+const EXAMPLES = [join(here, "node-values.yaml"), join(here, "../../../examples/spring-kubernetes/values.yaml")];
+/** Values that the chart must refuse, each with a part of its message. */
+const REFUSED = {
+  "image=": "image must name",
+  "longestJobSecond=5": "longestJobSecond",
+  "longestJobSeconds=5m": "longestJobSeconds",
+  "longestJobSeconds=3601": "at least 3751",
+  "pools.general.minNodes=11": "must not be above maxNodes",
+  "pools.gpu.cpu=1": "memoryMiB",
+  "service.applicationPort=8000": "applicationPort",
+};
 const problems = [];
 
+function helm(...words) {
+  return execFileSync("helm", words, { encoding: "utf8" });
+}
+
+function parse(yaml) {
+  return parseAllDocuments(yaml, { version: "1.1" })
+    .map((document) => document.toJS())
+    .filter(Boolean);
+}
+
+/** kustomize makes the ConfigMap, under a name that changes with its content, so the pods need no checksum of it. */
+function checkFilesForKubectl() {
+  const render = (template) => helm("template", "swell", CHART, "--values", FOR_KUBECTL, "--show-only", `templates/${template}`);
+  const files = { "platform.conf": parse(render("config.yaml"))[0].data["platform.conf"] };
+  for (const name of ["access.yaml", "controllers.yaml", "network.yaml", "nodes.yaml"]) {
+    files[name] = render(name).replace(/^(# Source:| *checksum\/config:).*\n/gm, "").replace(/^---\n/, "");
+  }
+  for (const [name, rendered] of Object.entries(files)) {
+    const file = join(here, "..", name);
+    const text = `# Rendered from deploy/helm/swell by \`npm run render\` in check/.\n${rendered.trimEnd()}\n`;
+    if (process.argv.includes("--write")) {
+      writeFileSync(file, text);
+    } else if (readFileSync(file, "utf8") !== text) {
+      problems.push(`${name} is not what the chart renders: change the chart, and run npm run render`);
+    }
+  }
+}
+
+function checkRefusals() {
+  for (const [value, message] of Object.entries(REFUSED)) {
+    const { status, stderr } = spawnSync("helm", ["template", CHART, "--values", FOR_KUBECTL, "--set", value], { encoding: "utf8" });
+    if (status === 0 || !stderr.includes(message)) {
+      problems.push(`the chart does not refuse ${value} with "${message}": ${stderr}`);
+    }
+  }
+}
+
 /** The compiler finds keys that do not exist; running the same file finds values that break a rule. */
-async function checkSchemas() {
+async function checkSchemas(objects) {
   const lines = ["const broken = [];"];
   objects.forEach((object, i) => {
     const { apiVersion, kind, ...content } = object;
@@ -48,7 +96,7 @@ async function checkSchemas() {
   problems.push(...(await import(file)).default);
 }
 
-function checkReferences() {
+function checkReferences(objects) {
   const workloads = objects.filter((object) => object.spec?.template);
   const selected = (labels) =>
     workloads.filter((workload) => {
@@ -76,7 +124,7 @@ function checkReferences() {
   for (const workload of workloads) {
     const { volumes } = workload.spec.template.spec;
     const names = [...volumes, ...(workload.spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata)].map(({ name }) => name);
-    const mounts = containerOf(workload).volumeMounts.map(({ name }) => name);
+    const mounts = [...new Set(containerOf(workload).volumeMounts.map(({ name }) => name))];
     require(mounts.sort().join() === names.sort().join(), workload, `mounts ${mounts}, has ${names}`);
     const { configMap } = volumes.find(({ name }) => name === "config");
     require(objects.some((it) => it.kind === "ConfigMap" && it.metadata.name === configMap.name), workload, "has no configuration");
@@ -84,9 +132,18 @@ function checkReferences() {
 
   // All pods must find each other, or some could form a cluster of their own.
   const config = objects.find((object) => object.kind === "ConfigMap");
-  const [, label, value] = config.data["application.conf"].match(/^\s*pod-label-selector = "([^=,]+)=([^=,]+)"$/m);
+  const [, label, value] = config.data["platform.conf"].match(/label-selector = "([^=,]+)=([^=,]+)"/);
   const found = selected({ [label]: value });
   require(found.length === workloads.length, config, `discovery finds only ${found.map(nameOf)}`);
+
+  // Swell sizes each Deployment, and no tool may undo that.
+  const scalable = objects.flatMap((it) => it.rules ?? []).find((rule) => rule.resources.includes("deployments/scale")).resourceNames;
+  for (const deployment of workloads.filter((it) => it.kind === "Deployment")) {
+    const { name } = deployment.metadata;
+    require(deployment.spec.replicas === undefined, deployment, "sets replicas");
+    require(scalable.includes(name), deployment, "may not be scaled by the controllers");
+    require(config.data["platform.conf"].includes(`kubernetes.deployment = "${name}"`), deployment, "is no pool");
+  }
 }
 
 /** All references to named ports. */
@@ -108,9 +165,19 @@ function nameOf(object) {
   return `${object.kind} ${object.metadata.name}`;
 }
 
-await checkSchemas();
+checkFilesForKubectl();
+checkRefusals();
+const installations = [
+  FOLDERS.flatMap((folder) => parse(execFileSync("kubectl", ["kustomize", join(here, "..", folder)], { encoding: "utf8" }))),
+  ...[EVERY_VALUE, ...EXAMPLES].map((values) => {
+    helm("lint", "--strict", CHART, "--values", values);
+    return parse(helm("template", "shop", CHART, "--values", values));
+  }),
+];
+const objects = installations.flat();
+await checkSchemas(objects);
 if (problems.length === 0) {
-  checkReferences();
+  installations.forEach(checkReferences);
 }
 if (problems.length > 0) {
   console.error(problems.join("\n"));

@@ -1,6 +1,7 @@
-// Tries the provider `kubernetes` on the cluster of the script `cluster`, in about 15 minutes:
-//   ./cluster start FOLDER IMAGE trial.conf && ./cluster run FOLDER node trial.js [load|removals|problems|scaler]...
-// Two pods have long jobs all the time. The trial fails if one of them is deleted, or a call fails.
+// Tries the provider `kubernetes` on the cluster of the script `cluster`, in about half an hour:
+//   ./cluster start FOLDER IMAGE trial.conf && ./cluster run FOLDER node trial.js [load|removals|problems|scaler|rollouts|eviction]...
+// Two pods have long jobs all the time. The trial fails if Swell deletes one of them, or a call fails. Calls go through the Service.
+import { Buffer } from "node:buffer";
 import { execFile, spawn } from "node:child_process";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -18,6 +19,8 @@ const proxy = spawn("kubectl", ["proxy", "--port", "8001"], { stdio: "ignore" })
 process.on("exit", () => proxy.kill());
 await until("the API server", () => pods("controller").catch(() => false));
 const endpoint = `http://${(await pods("controller"))[0].status.podIP}:25580`;
+const service = `http://${(await api("api/v1", "services/swell-http")).spec.clusterIP}`;
+const caller = Buffer.from((await api("api/v1", "secrets/swell-tokens")).data.callers, "base64").toString().split(" ")[2];
 const calls = { done: 0, failed: 0 };
 let busy = [];
 
@@ -93,16 +96,23 @@ function repeat(loops, step) {
 }
 
 async function call(deployment, seconds) {
-  const answer = await swell(`/deployments/${deployment}/call?timeout=4m`, { serviceMicros: seconds * 1e6 });
-  calls[answer.error ? "failed" : "done"]++;
-  if (answer.error) {
-    say(`a call failed: ${answer.error}`);
+  const request = { method: "POST", headers: { Authorization: `Bearer ${caller}` }, body: JSON.stringify({ serviceMicros: seconds * 1e6 }) };
+  const failure = await fetch(`${service}/${deployment}`, request)
+    .then(async (response) => {
+      const body = await response.text();
+      return response.ok ? "" : body;
+    })
+    .catch((error) => String(error.cause ?? error));
+  calls[failure ? "failed" : "done"]++;
+  if (failure) {
+    say(`a call failed: ${failure}`);
     await sleep(1000);
   }
 }
 
 /** Refuses the kubelet's probes of a busy pod for long enough to make it unready, but not to have it restarted. */
-async function flap(pod) {
+async function flap() {
+  const pod = Math.floor(Math.random() * BUSY); // one at a time, so that the Service keeps a pod
   const rule = ["OUTPUT", "-p", "tcp", "-d", busy[pod].status.podIP, "--dport", "25580", "-j", "REJECT"];
   await run("iptables", ["--wait", "--insert", ...rule]);
   await sleep(10_000 + Math.random() * 10_000);
@@ -121,6 +131,16 @@ async function problem(words, cause, cure) {
   await cure();
 }
 
+/** Lets Kubernetes replace the busy pods too. Returns the seconds until the pool is at rest. */
+async function replacingPods(action) {
+  const from = Date.now();
+  busy = [];
+  await action();
+  await settled(0);
+  busy = await pods();
+  return Math.round((Date.now() - from) / 1000);
+}
+
 const steps = {
   async load() {
     await swell("/deployments/sample/resume", {});
@@ -131,7 +151,7 @@ const steps = {
   },
 
   async removals() {
-    const stop = repeat(BUSY, flap);
+    const stop = repeat(1, flap);
     for (let round = 1; round <= 10; round++) {
       await order(5);
       const up = await settled(5);
@@ -173,6 +193,35 @@ const steps = {
     say(`no pod beside a HorizontalPodAutoscaler; one ${await settled(1)} s after its deletion`);
     await order(0);
     await settled(0);
+  },
+
+  async rollouts() {
+    await order(2);
+    await settled(2);
+    await order(0);
+    const seconds = await replacingPods(async () => {
+      await kubectl("rollout", "restart", "deployment", "swell-node");
+      await kubectl("rollout", "status", "deployment", "swell-node", "--timeout", "10m");
+    });
+    say(`a rollout while the load falls: at rest after ${seconds} s`);
+
+    await kubectl("set", "image", "deployment", "swell-node", "swell=127.0.0.1:9/swell:typo");
+    await until("the broken pod to be named", async () => (await pool())?.troubles.some((trouble) => trouble.includes("Image")));
+    await order(1);
+    const grown = await until("a working pod", async () => (await swell("/deployments/sample")).observed?.running === 1);
+    await kubectl("rollout", "undo", "deployment", "swell-node");
+    await order(0);
+    say(`a broken rollout: a working pod after ${grown} s, at rest ${await settled(0)} s after its undo`);
+  },
+
+  async eviction() {
+    const seconds = await replacingPods(async () => {
+      const drain = kubectl("drain", "machine", "--pod-selector", "app.kubernetes.io/component=node", "--delete-emptydir-data");
+      await sleep(2000);
+      await kubectl("uncordon", "machine");
+      await drain;
+    });
+    say(`all pods evicted: at rest after ${seconds} s`);
   },
 };
 

@@ -3,6 +3,7 @@ package io.swell.cli.kubernetes;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,9 +25,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
- * A stand-in for the Kubernetes API server that answers only the requests with which nodes find each other and list their pool.
+ * A stand-in for the Kubernetes API server that answers only the requests with which nodes find each other and list their pool. It takes only TLS 1.3.
  */
 final class ApiServer implements AutoCloseable {
 
@@ -39,7 +41,13 @@ final class ApiServer implements AutoCloseable {
             "metadata",
             Map.of("name", "swell-node"),
             "spec",
-            Map.of("replicas", 1, "selector", Map.of("matchLabels", Map.of("app.kubernetes.io/component", "node"))));
+            Map.of(
+                    "replicas",
+                    1,
+                    "template",
+                    Map.of("spec", Map.of("terminationGracePeriodSeconds", 170)),
+                    "selector",
+                    Map.of("matchLabels", Map.of("app.kubernetes.io/component", "node"))));
 
     private final Collection<Pod> pods = new ConcurrentLinkedQueue<>();
     private final Path folder;
@@ -54,7 +62,14 @@ final class ApiServer implements AutoCloseable {
         Files.writeString(folder.resolve("token"), TOKEN);
         Files.writeString(folder.resolve("namespace"), "swell");
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(context(folder)));
+        server.setHttpsConfigurator(new HttpsConfigurator(context(folder)) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setProtocols(new String[] {"TLSv1.3"});
+                connection.setSSLParameters(parameters);
+            }
+        });
         server.createContext("/", this::answer);
         server.start();
     }
@@ -73,13 +88,9 @@ final class ApiServer implements AutoCloseable {
 
     /** System properties with the paths of the files that Kubernetes mounts at a fixed place. */
     Stream<String> systemProperties() {
-        Stream<String> discovery = Map.of(
-                        "api-ca-path", "ca.crt", "api-token-path", "token", "pod-namespace-path", "namespace")
-                .entrySet()
-                .stream()
-                .map(file ->
-                        "-Dakka.discovery.kubernetes-api." + file.getKey() + "=" + folder.resolve(file.getValue()));
-        return Stream.concat(discovery, Stream.of("-Dswell.node-pools.general.kubernetes.service-account=" + folder));
+        return Stream.of(
+                "-Dakka.discovery.swell-pods.service-account=" + folder,
+                "-Dswell.node-pools.general.kubernetes.service-account=" + folder);
     }
 
     private void answer(HttpExchange exchange) throws IOException {

@@ -70,7 +70,7 @@ class KubernetesIT {
 
     @Test
     void podsFindEachOtherAndNewControllersFindTheRemainingNodes() throws Exception {
-        ForkedJvm node = start(1, "node", "handle", "replica");
+        ForkedJvm node = start(1, "node");
         List<ForkedJvm> controllers = startControllers(2);
         node.awaitLine("Replica takes requests. replica=sample", LONG);
 
@@ -118,12 +118,12 @@ class KubernetesIT {
     private List<ForkedJvm> startControllers(int first) throws IOException {
         List<ForkedJvm> started = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            started.add(start(first + i, "controller", "controller"));
+            started.add(start(first + i, "controller"));
         }
         return started;
     }
 
-    private ForkedJvm start(int number, String component, String... roles) throws IOException {
+    private ForkedJvm start(int number, String component) throws IOException {
         String address = NETWORK + number;
         String name = component + "-" + number;
         api.add(new ApiServer.Pod(
@@ -134,11 +134,10 @@ class KubernetesIT {
                         "app.kubernetes.io/name", "swell",
                         "app.kubernetes.io/component", component,
                         "app.kubernetes.io/part-of", "swell")));
-        String[] arguments = Stream.concat(
-                        Stream.of("node", "--config", "../deploy/kubernetes/application.conf"),
-                        Stream.of(roles).flatMap(role -> Stream.of("--role", role)))
-                .toArray(String[]::new);
-        ForkedJvm jvm = ForkedJvm.of(RootCommand.class, arguments)
+        ForkedJvm jvm = ForkedJvm.of(RootCommand.class, "node", "--config", "../deploy/kubernetes/application.conf")
+                .environment("SWELL_PLATFORM_CONFIG", "../deploy/kubernetes/platform.conf")
+                .environment("POD_ROLE", component.equals("node") ? "replica" : "controller")
+                .environment("SERVE_CALLERS", Boolean.toString(component.equals("node")))
                 .environment("POD_IP", address)
                 .environment("SWELL_POOL", component.equals("node") ? "general" : "")
                 .environment("SERVE_HTTP", Boolean.toString(component.equals("node")))

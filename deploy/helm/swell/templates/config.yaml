@@ -1,0 +1,59 @@
+{{- $size := add .Values.controllers.replicas 7 }}
+{{- range $name, $pool := .Values.pools }}
+{{- $size = add $size $pool.maxNodes }}
+{{- if and (gt (int $pool.minNodes) (int $pool.maxNodes)) (gt (int $pool.maxNodes) 0) }}
+{{- fail (printf "pools.%s.minNodes must not be above maxNodes (%d), was: %d" $name (int $pool.maxNodes) (int $pool.minNodes)) }}
+{{- end }}
+{{- end }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}
+data:
+  application.conf: {{ .Values.config | quote }}
+  platform.conf: |
+    # What Kubernetes determines. Each pod puts this file over the settings of its image, since SWELL_PLATFORM_CONFIG names it.
+    include "swell-discovery.conf"
+    {{- if .Values.tls }}
+    include "swell-tls.conf"
+    {{- end }}
+
+    akka {
+      remote.artery.canonical { hostname = ${POD_IP}, port = 25520 }
+      cluster { roles = [${POD_ROLE}, handle], seed-nodes = [] }
+      # Pods find all others, not only the controllers' pods: if those are all replaced at once, the new ones join the
+      # remaining cluster.
+      discovery { method = swell-pods, swell-pods.label-selector = "app.kubernetes.io/name={{ .Release.Name }}" }
+    }
+
+    swell {
+      {{- if not (kindIs "invalid" .Values.longestJobSeconds) }}
+      longest-job = {{ include "swell.longestJob" . }}s
+      {{- end }}
+      # Most pods at a time: controllers, pools, and some for rollouts and for services that call deployments.
+      cluster { size = {{ $size }}, state-folder = "/var/lib/swell" }
+      management { enabled = true, host = "0.0.0.0", port = 25580, token-file = "/etc/swell/tokens/tokens" }
+      http { enabled = ${SERVE_HTTP}, host = "0.0.0.0", port = 8000, token-file = "/etc/swell/tokens/callers" }
+      replica-host { serves-callers = ${SERVE_CALLERS}, replacement-timeout = {{ int .Values.replacementSeconds }}s }
+      {{- range $name, $pool := .Values.pools }}
+
+      node-pools.{{ $name }} {
+        provider = kubernetes
+        kubernetes.deployment = "{{ $.Release.Name }}-{{ include "swell.component" $name }}"
+        # A pod's CPU and its heap.
+        resources { cpu = {{ $pool.cpu }}, memory = {{ div (mul $pool.memoryMiB 64) 100 }}MiB{{ range $key, $amount := $pool.offers }}, {{ $key }} = {{ $amount }}{{ end }} }
+        min-nodes = {{ int $pool.minNodes }}
+        max-nodes = {{ int $pool.maxNodes }}
+      }
+      {{- end }}
+
+      # What this pod offers beside its heap.
+      replica-host.resources.cpu = ${?POD_CPU}
+      {{- $offered := dict }}
+      {{- range .Values.pools }}{{ $offered = merge $offered (.offers | default dict) }}{{ end }}
+      {{- range $key, $amount := $offered }}
+      replica-host.resources.{{ $key }} = ${?POD_{{ $key | upper | replace "-" "_" }}}
+      {{- end }}
+    }
+
+    include "application.conf"

@@ -1,0 +1,37 @@
+{{- $selector := include "swell.selector" (list . "controller") -}}
+# One of these pods runs the controller. They run no replicas, so they need not be scaled. A StatefulSet, since each keeps
+# targets and overrides on its own disk.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .Release.Name }}-controller
+spec:
+  replicas: {{ .Values.controllers.replicas }}
+  serviceName: {{ .Release.Name }}
+  # Start together: a single pod forms no cluster, so it would never be ready, and the next would not start.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      {{- $selector | nindent 6 }}
+  template:
+    {{- include "swell.pod" (dict "root" . "pool" "") | nindent 4 }}
+  volumeClaimTemplates:
+    - metadata:
+        name: state
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.controllers.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources: { requests: { storage: 1Gi } }
+---
+# One at a time, so that a majority always runs.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ .Release.Name }}-controller
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      {{- $selector | nindent 6 }}

@@ -1,0 +1,94 @@
+# docs/helm.md explains these values; values.schema.json refuses others.
+
+# Any image whose program starts Swell and has swell-kubernetes, such as registry.example/shop:1.4. Required.
+image: ""
+imagePullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Replace those of the image. For the image of `swell node`: args: [node, --config, /etc/swell/application.conf]
+command: []
+args: []
+
+# HOCON with full paths, such as deployments and further keys of pools. It takes precedence over these values and over the image.
+config: ""
+
+# The longest that a request or job takes. Drains, the timeout of calls and the pods' grace period follow from it.
+# With null the image's own swell.longest-job holds, and the grace period suits its default of 20 seconds.
+longestJobSeconds: null
+
+# How long a pod that is told to end waits for its replicas, and its callers, to have another pod. A new pod should start within it.
+replacementSeconds: 120
+
+# Replaces the grace period that follows from the two values above.
+terminationGracePeriodSeconds: null
+
+# A container whose Swell has not started after this time is restarted.
+startupSeconds: 120
+
+# The Service RELEASE-http, which selects the pods of the pool `general`.
+service:
+  # Swell's HTTP port for callers, as port 80. It needs a token.
+  swellHttp: true
+  # The port of the application's own server, such as 8080; the Service has it under the same number.
+  applicationPort: null
+
+# Pools of pods that run replicas. Swell sets the number of pods. Add pools under other names, such as one with GPUs.
+pools:
+  general:
+    # What each pod requests. Replicas get the CPU, and about two thirds of the memory as heap.
+    cpu: 2
+    memoryMiB: 2048
+    minNodes: 1
+    maxNodes: 10
+    # Further amounts that a pod offers to replicas, such as gpu: 1.
+    offers: {}
+    # Merged over the container's resources, such as limits: { nvidia.com/gpu: 1 }.
+    resources: {}
+    env: []
+    nodeSelector: {}
+    tolerations: []
+
+# The pods of which one runs the controller. They run the same image, and no replicas.
+controllers:
+  replicas: 3
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { memory: 512Mi }
+  # For the volume on which each keeps targets and overrides; null for the cluster's default.
+  storageClass: null
+  env: []
+  nodeSelector: {}
+  tolerations: []
+
+# For all pods.
+env: []
+envFrom: []
+javaOptions: ""
+podAnnotations: {}
+podLabels: {}
+volumes: []
+volumeMounts: []
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  seccompProfile: { type: RuntimeDefault }
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+
+# Of both service accounts, such as for the role of a cloud.
+serviceAccountAnnotations: {}
+
+# A secret with the token files `tokens` and `callers`. With null, the chart creates RELEASE-tokens with random tokens.
+existingSecret: null
+
+# TLS between pods. Needs the secret RELEASE-tls, and all pods stopped while it is switched on.
+tls: false
+
+networkPolicy:
+  enabled: true
+  # Its pods may reach the management port.
+  monitoringNamespace: monitoring

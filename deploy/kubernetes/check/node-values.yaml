@@ -1,0 +1,10 @@
+# The example of docs/helm.md.
+image: registry.example/swell:0.4.0-SNAPSHOT
+args: [node, --config, /etc/swell/application.conf]
+longestJobSeconds: 300
+config: |
+  swell.deployments.sample {
+    handler = "io.swell.node.demo.DemoHandler"
+    http = true
+    autoscaling { max-replicas = 20, slo.wait = 500ms }
+  }

@@ -1,0 +1,3 @@
+swell.deployments.reports:
+  max-ongoing-requests: 4
+  autoscaling: { policy: ongoing-requests, target-ongoing-requests: 3, max-replicas: 3, downscale-delay: 1m }
