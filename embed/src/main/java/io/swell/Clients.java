@@ -6,7 +6,7 @@ import io.swell.service.client.ServiceClient;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
-/** What a client from {@link Swell#client} can do besides the methods of its interface. */
+/** Helpers for the clients that {@link Swell#client} returns, such as setting the options of their calls. */
 public final class Clients {
 
     private Clients() {}

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Manual orders, which override a deployment's policy or retire nodes of a pool. An order for a deployment holds until its time is over or the deployment is
- * resumed, also after a fail-over of the controller. The deployment's status shows it. A later order replaces an
- * earlier one.
+ * Lets a program override a deployment's autoscaler, or roll and drain the nodes of a pool. An order for a deployment holds until its
+ * time is over or the deployment is resumed, also after a fail-over of the controller. The deployment's status shows it. A later order
+ * replaces an earlier one.
  *
  * <p>Methods for deployments return the new target. Each method fails with an {@link IllegalArgumentException} if the controller refuses
  * the order, and with a {@code TimeoutException} if the controller does not answer in time: the order may have been

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Two replicas of a model that takes the same time for any batch of up to 16, called from one of two JVMs. */
+/** Benchmarks batching: two replicas of a model that takes the same time for any batch of up to 16, called from one of two JVMs. */
 final class Batches implements Bench {
 
     private static final double LEAST_GAIN = 10;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Two nodes of one version of Swell, each in its own JVM: one calls itself and the other. */
+/** Starts the two nodes for the benchmark of calls, each in its own JVM; one node calls itself and the other. */
 final class CallNodes implements AutoCloseable {
 
     /** What calls cost. */

@@ -31,8 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Deployments in front of a PostgreSQL in which each query holds one of four locks for 100 ms, so that one replica fills it.
- * All run at once, each with its own locks. One node calls, another has the replicas.
+ * Benchmarks the detection of bottlenecks, with deployments in front of a PostgreSQL in which each query holds one of four locks for
+ * 100 ms, so that one replica saturates it. All run at once, each with its own locks. One node calls, another has the replicas.
  */
 final class FullDatabase implements Bench {
 

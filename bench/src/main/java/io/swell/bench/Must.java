@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A limit for a figure, and what was measured. A missed limit is a result, not a failure of the bench.
+ * A goal that a benchmark's figure should meet, with the measured value. A missed limit is a result, not a failure of the bench.
  *
  * @param what name of the figure
  * @param atMost whether the limit is a maximum; otherwise it is a minimum

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calculates the CPU time that a load costs a JVM, as a difference in differences. The load can be switched on and off.
+ * Measures the CPU time that a load costs a JVM, by switching the load on and off and comparing with an idle JVM. The load can be
+ * switched on and off.
  *
  * <p>An idle node uses some 50 ms of CPU time per second. Two idle nodes, or one node at two times, differ by more than
  * the cost to be measured. But the difference between the JVM and a reference JVM that is always idle hardly changes.

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Two clusters of two JVMs each. In the first, a sender emulates many processes that report to a controller. The second
- * has an identical but idle controller, and a peer that only makes this cluster as large as the first. Both controllers
- * are measured at the same time, so that the cost of an idle node (cluster, timers, garbage collector) can be
+ * The JVMs in which the controller is benchmarked. Two clusters of two JVMs each. In the first, a sender emulates many processes that
+ * report to a controller. The second has an identical but idle controller, and a peer that only makes this cluster as large as the
+ * first. Both controllers are measured at the same time, so that the cost of an idle node (cluster, timers, garbage collector) can be
  * subtracted.
  *
  * <p>The idle controller's JVM also has the sink, an actor that receives the reports of the ways that Swell is compared

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Measurements of one figure. */
+/** Repeated measurements of one figure in a benchmark. */
 public final class Samples {
 
     private final List<Double> values = new ArrayList<>();

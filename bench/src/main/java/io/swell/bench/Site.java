@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** One cluster of two JVMs: a controller, and a sender that emulates all processes that report to it. */
+/** A benchmark's cluster of two JVMs: a controller, and a sender that emulates all processes that report to it. */
 public final class Site implements AutoCloseable {
 
     public final ChildJvm controller;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The benches in which calls meet trouble: nodes that die, handlers that fail, too many calls, and a slow replica. */
+/** Benchmarks calls under faults: nodes that die, handlers that fail, overload, and a slow replica. */
 enum TroubledCalls implements Bench {
     KILLS("do calls survive kill -9 of a node? failed calls with and without idempotent"),
     FAILURES("do retries multiply the load? requests at the replicas when every call fails"),

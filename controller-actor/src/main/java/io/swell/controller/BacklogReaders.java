@@ -23,8 +23,8 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names one process for each worker and scale target that reads its backlog, passes its readings on to the autoscaler, and answers
- * each with the size that a scale target must get. Nothing is saved: processes repeat their offers to the next controller.
+ * Chooses which process reads the queue length of each worker or scale target, and passes the readings to the autoscaler. It answers
+ * each reading with the size that a scale target must get. Nothing is saved: processes repeat their offers to the next controller.
  */
 final class BacklogReaders {
 

@@ -22,9 +22,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Takes in load reports and, in turns, decides targets, plans orders to replica hosts, sends them, and tells each process
- * which routes changed. Each step only handles deployments that changed or are due, so a turn without changes costs next to
- * nothing.
+ * The controller's main loop. It takes in load reports, and in each turn decides targets, sends commands to replica hosts, and tells
+ * each process which replica addresses changed. Each step only handles deployments that changed or are due, so a turn without changes
+ * costs next to nothing.
  */
 public final class ControlLoop {
 

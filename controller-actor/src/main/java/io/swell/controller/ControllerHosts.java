@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /**
- * Members that may host the controller. Akka runs the singleton on the oldest of them, and on the next oldest when it
- * leaves.
+ * Tracks the cluster members that can run the controller. Akka runs the singleton on the oldest of them, and on the next oldest when
+ * it leaves.
  */
 public final class ControllerHosts {
 

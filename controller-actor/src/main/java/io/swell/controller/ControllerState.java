@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What a controller knows; empty when its term begins.
+ * Everything that a controller keeps in memory; empty when it takes over.
  *
  * @param specs configurations of all deployments
  * @param autoscaler load and targets

@@ -24,8 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes every two seconds, on the event stream of its process, which deployments changed and how. Subscribers work
- * on threads of their own. It never wakes the controller, and costs nothing while no deployment changes.
+ * Feeds the history for the live page: every two seconds it publishes which deployments changed, on the event stream of its process.
+ * Subscribers work on threads of their own. It never wakes the controller, and costs nothing while no deployment changes.
  */
 final class HistoryWriter {
 

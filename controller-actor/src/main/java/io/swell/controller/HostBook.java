@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Actor refs of replica hosts and replicas. The pure packages know hosts by name only. */
+/** Maps the names of replica hosts and replicas to their actor refs. The pure packages know hosts by name only. */
 public final class HostBook {
 
     private final Set<ActorRef<HostCommand>> introduced = new HashSet<>();

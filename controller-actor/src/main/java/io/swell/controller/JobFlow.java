@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Judges whether the jobs of one worker move, from what its processes say and from its load. */
+/** Decides whether a worker is stalled, from the failures that its processes report and from its load. */
 final class JobFlow {
 
     /** A process reports every second. What it said counts for so long. */

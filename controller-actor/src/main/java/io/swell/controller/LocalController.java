@@ -7,7 +7,7 @@ import akka.actor.typed.ExtensionId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.util.Optional;
 
-/** The controller, if it runs in this process: for queries that other processes should not send, such as metrics. */
+/** Gives direct access to the controller if it runs in this process, for queries that other processes should not send, such as metrics. */
 public final class LocalController implements Extension {
 
     private static final ExtensionId<LocalController> ID = new ExtensionId<>() {

@@ -14,8 +14,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Passes changes of membership on to the autoscaler, the fleet and the routing book. It introduces the controller to
- * each replica host that is found, and repeats that until the host answers.
+ * Tells the parts of the controller when nodes join, leave or become unreachable. It introduces the controller to each replica host
+ * that is found, and repeats that until the host answers.
  */
 final class Membership {
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 
 /**
- * Logs each deployment whose replicas have found no room for some seconds: once, until all of them have. Shorter waits are usual
- * while nodes start or an update runs.
+ * Warns when replicas of a deployment have fitted on no node for some seconds; once for each shortage. Shorter waits are usual while
+ * nodes start or an update runs.
  */
 final class ShortageLog {
 

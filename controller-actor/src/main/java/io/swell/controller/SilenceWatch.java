@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 
 /**
- * Distinguishes silent processes from a late controller. A process without a report for too long counts as missing;
- * after a pause of the controller, or with a full mailbox, reports are older than they seem. See
+ * Tells whether reports are missing because a process is silent, or because the controller itself is late. A process without a report
+ * for too long counts as missing; after a pause of the controller, or with a full mailbox, reports are older than they seem. See
  * docs/adr/0012-missing-reporters-damp.md.
  */
 final class SilenceWatch {

@@ -9,8 +9,8 @@ import io.swell.shared.timer.SingleTimer;
 import java.time.Duration;
 
 /**
- * Decides when the controller takes a turn: when it has read the messages in its mailbox, with the last report of a
- * round, or when something is due. It sends the controller a message then.
+ * Schedules the controller's work. Decides when the controller takes a turn: when it has read the messages in its mailbox, with the
+ * last report of a round, or when something is due. It sends the controller a message then.
  */
 final class Turns implements AutoCloseable {
 

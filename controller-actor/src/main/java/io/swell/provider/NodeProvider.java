@@ -5,7 +5,7 @@ import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 
 /**
- * Starts and ends the nodes of one pool. Swell decides how many there are and which one goes.
+ * Launches and terminates the nodes of one pool. Swell decides how many there are and which one goes.
  *
  * <p>The class needs a public constructor that takes a {@link NodePoolConfig}, optionally followed by the {@code Config} of the
  * whole process. The constructor only checks settings, and throws if they are wrong: {@code swell check} calls it too.

@@ -30,9 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if this node, which may host the controller, declares other deployments than the node that hosts it now: after a
- * fail-over its own configuration would count. Until then the status names this node. Checks once for each node that hosts
- * the controller.
+ * Warns if this controller node's configuration has other deployments than that of the active controller, since they would change in a
+ * fail-over. Until then the status names this node. Checks once for each node that hosts the controller.
  */
 final class DifferingFile {
 

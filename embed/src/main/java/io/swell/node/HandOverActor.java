@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a pool's node open for callers, after it is told to end, until another node of the pool takes their calls. Each such node is
- * registered with the receptionist while it is ready. The last one goes on passing its readiness probe, since Kubernetes sends
- * connections to a terminating pod that does so if a Service has no other.
+ * Keeps a stopping node of a pool open for callers until another node of the pool can take their calls. Each such node is registered
+ * with the receptionist while it is ready. The last one goes on passing its readiness probe, since Kubernetes sends connections to a
+ * terminating pod that does so if a Service has no other.
  */
 final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long a node takes to leave: its replicas are first replaced on other nodes, and then have their {@code
- * graceful-shutdown-timeout} to finish their requests.
+ * Computes how long a node may need to stop gracefully: its replicas are first replaced on other nodes, and then have their
+ * {@code graceful-shutdown-timeout} to finish their requests.
  */
 public final class LeavingTime {
 

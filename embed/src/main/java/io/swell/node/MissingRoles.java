@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns if no member of the cluster has a role without which no call is answered. */
+/** Warns if the cluster lacks a role that calls need, such as {@code controller} or {@code replica}. */
 final class MissingRoles {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingRoles.class);

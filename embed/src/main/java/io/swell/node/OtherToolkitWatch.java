@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports nodes that connect with the other one of Akka and Pekko. Artery ignores them, and its warning is the only sign of
- * them. A member connects back, so that the other node finds out too; a node whose seed node it is then ends.
+ * Warns when a node that runs Pekko connects to a node that runs Akka, or the reverse. Artery ignores them, and its warning is the
+ * only sign of them. A member connects back, so that the other node finds out too; a node whose seed node it is then ends.
  */
 final class OtherToolkitWatch {
 

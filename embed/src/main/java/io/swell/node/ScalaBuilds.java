@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Akka is built for Scala 2.13 and for Scala 3, and Swell works with either. Maven takes the two for different libraries and
- * keeps both, so the order of the class path would decide which classes run.
+ * Detects a class path that mixes Akka's jars for two Scala versions. Akka is built for Scala 2.13 and for Scala 3, and Swell works
+ * with either. Maven takes the two for different libraries and keeps both, so the order of the class path would decide which classes
+ * run.
  */
 public final class ScalaBuilds {
 

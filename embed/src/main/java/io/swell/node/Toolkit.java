@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Swell is built for Akka and for Pekko. Finds jars and settings that belong to the other of the two. */
+/** Detects a mix-up of Akka and Pekko: jars and settings that belong to the other of the two. */
 final class Toolkit {
 
     static final String OWN = "Akka";

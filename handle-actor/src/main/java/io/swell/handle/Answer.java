@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The future of one call. If the caller completes it itself, it no longer waits for the answer. */
+/** The future that a call returns to its caller. If the caller completes it itself, it no longer waits for the answer. */
 final class Answer<T> extends CompletableFuture<T> {
 
     private final String requestId;

@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timer of a handle. It is only set again for an earlier time, so that a request that is answered in time need not
- * cancel it, and an idle handle has no timer.
+ * The single timer with which a handle watches the timeouts of all its calls. It is only set again for an earlier time, so that a
+ * request that is answered in time need not cancel it, and an idle handle has no timer.
  */
 final class DueTimer {
 

@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dispatcher of handles. It runs them on the threads of the default dispatcher, and then, outside of the actor, lets the same
- * thread complete the futures of the calls that were answered. That saves waking another thread for each call, its most
- * expensive step. Code that a caller has chained to its future still blocks neither the handle nor other callers.
+ * The Akka dispatcher on which the actors of handles run. It runs them on the threads of the default dispatcher, and then, outside of
+ * the actor, lets the same thread complete the futures of the calls that were answered. That saves waking another thread for each
+ * call, its most expensive step. Code that a caller has chained to its future still blocks neither the handle nor other callers.
  */
 public final class HandleThreads {
 

@@ -1,6 +1,6 @@
 package io.swell.handle;
 
-/** Which calls get a slot first when not all can. A call waits for as long as any of a higher priority does. */
+/** Decides which waiting calls get a free slot first. A call waits for as long as any of a higher priority does. */
 public enum Priority {
     /** Waits for all others, and is the first to be refused when the queue is full. */
     LOW(-1),

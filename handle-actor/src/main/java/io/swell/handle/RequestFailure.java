@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A request ended without an answer of user code. It has a stack trace only if a blocking call threw it. If a method of a service
- * failed, the cause has the stack trace at the replica.
+ * Thrown to a caller when a call has failed, for example by a timeout, a full queue or a lost replica. It has a stack trace only if a
+ * blocking call threw it. If a method of a service failed, the cause has the stack trace at the replica.
  */
 public final class RequestFailure extends RuntimeException {
 

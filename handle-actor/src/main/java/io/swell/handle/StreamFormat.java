@@ -12,7 +12,7 @@ import io.swell.shared.transport.StreamReader;
 import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the stream of a call fail as the call would, and tells interceptors how it has ended. */
+/** Converts a stream's failure into the exception that its call would have thrown, and tells interceptors how the stream ended. */
 public final class StreamFormat<T> implements StreamReader.Format<T> {
 
     /** What differs between the streams of handlers and those of services. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica has loaded for its keys, such as an index for each tenant. Thread-safe.
+ * A cache for what a replica loads for each routing key, such as an index for each tenant. Thread-safe.
  *
  * <pre>{@code
  * KeyedCache<String, Index> indexes = KeyedCache.of(replica, 20, Index::open);

@@ -8,7 +8,7 @@ import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
 import java.util.concurrent.Executor;
 
-/** Information for user code about its replica. */
+/** Gives user code its replica's settings, executor and metrics. */
 public interface ReplicaContext {
 
     ReplicaId replica();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Information for user code about a request. Thread-safe. */
+/** Gives user code the id, deadline and cancellation of the request that it is serving. Thread-safe. */
 public interface RequestContext {
 
     /** The request that this thread works on: in a method of a service, in {@code handle}, in the code of their streams, in a job, or {@link #within}. */

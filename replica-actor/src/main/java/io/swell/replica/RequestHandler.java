@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * User code of a deployment. Each replica has its own instance.
+ * The code of a deployment, as one method that turns a request into a response. Each replica has its own instance.
  *
  * <p>Methods are never called concurrently, and each call sees the changes of the previous one. They run on the
  * replicas' dispatcher and may block, but a replica that blocks in one request begins no other one; {@link

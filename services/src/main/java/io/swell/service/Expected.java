@@ -8,8 +8,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * An exception and its subclasses are answers of a service, with an HTTP status. An answer is not logged, does not count as a
- * failure of its replica, and shows its message to callers over HTTP.
+ * Marks an exception and its subclasses as a normal result of a service rather than a failure, and gives it an HTTP status. Such a
+ * result is called an answer. An answer is not logged, does not count as a failure of its replica, and shows its message to callers
+ * over HTTP.
  *
  * <pre>{@code
  * @Expected(status = 404)

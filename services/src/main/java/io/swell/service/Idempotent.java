@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A call of this method of a service's interface may run more than once, also at the same time, so it is retried and hedged. On
- * an interface, it applies to all its methods.
+ * Declares that calls of a service's method may run more than once, even concurrently, so that Swell may retry and hedge them. On an
+ * interface, it applies to all its methods.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

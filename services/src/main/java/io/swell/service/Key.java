@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Calls whose arguments for this parameter have the same {@code toString()} prefer the same replica; null is no key. A method of a
- * service's interface has at most one.
+ * Marks the parameter that routes a service's calls. Calls whose arguments for this parameter have the same {@code toString()} prefer
+ * the same replica; null is no key. A method of a service's interface has at most one.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

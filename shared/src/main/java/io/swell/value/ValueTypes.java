@@ -2,7 +2,7 @@ package io.swell.value;
 
 import java.util.function.Function;
 
-/** The types that a process sends and receives. Implemented by Swell. */
+/** Where a {@link ValueModule} registers how its types are sent. Implemented by Swell. */
 public interface ValueTypes {
 
     /**

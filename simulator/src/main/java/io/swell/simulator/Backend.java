@@ -3,8 +3,8 @@ package io.swell.simulator;
 import java.util.PriorityQueue;
 
 /**
- * What the handlers of all replicas share, such as a database. It works on some requests at a time. Others wait for it in
- * order of arrival, and keep their replica's slot meanwhile.
+ * Simulates something that all replicas share and that limits their throughput, such as a database. It works on some requests at a
+ * time. Others wait for it in order of arrival, and keep their replica's slot meanwhile.
  *
  * @param capacity requests that it works on at a time
  * @param untilSeconds from then on it has no limit

@@ -2,7 +2,7 @@ package io.swell.simulator;
 
 import java.time.Duration;
 
-/** A task that repeats at multiples of a period of whole microseconds. */
+/** The schedule of a simulated task that repeats at multiples of a period of whole microseconds. */
 public final class Cadence {
 
     private final long periodMicros;

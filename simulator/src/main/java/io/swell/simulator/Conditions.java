@@ -3,7 +3,7 @@ package io.swell.simulator;
 import java.time.Duration;
 
 /**
- * The common conditions of all contenders.
+ * The conditions, such as cold start and slots, under which a simulation compares autoscalers.
  *
  * @param slots requests a replica works on at a time
  * @param coldStart from the order of a replica until it accepts requests

@@ -2,7 +2,7 @@ package io.swell.simulator;
 
 import java.util.List;
 
-/** A policy or baseline in a comparison. It can play any trace under any conditions. */
+/** One autoscaler in a simulated comparison: a policy of Swell, or a baseline. It can play any trace under any conditions. */
 public interface Contender {
 
     /** Its name, as given by the user. */

@@ -1,6 +1,6 @@
 package io.swell.simulator;
 
-/** A constant number of replicas. */
+/** The simulated baseline without autoscaling: a constant number of replicas. */
 public final class FixedSize implements Scaler {
 
     @Override

@@ -3,7 +3,7 @@ package io.swell.simulator;
 import java.util.Arrays;
 import java.util.List;
 
-/** Nodes over the time of a load, as the means of equal steps. */
+/** The number of nodes during a simulation, as the means of equal steps of time. */
 public final class NodeSeries {
 
     /** A step is a column of a terminal; a week has twelve for each day. */

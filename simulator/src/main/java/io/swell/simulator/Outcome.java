@@ -3,7 +3,7 @@ package io.swell.simulator;
 import java.util.List;
 
 /**
- * The result of one trace with one contender.
+ * The result of simulating one load with one autoscaler.
  *
  * @param policy name of the contender
  * @param requests number of requests

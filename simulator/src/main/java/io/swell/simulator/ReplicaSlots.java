@@ -3,8 +3,8 @@ package io.swell.simulator;
 import java.util.Arrays;
 
 /**
- * The busy slots of each replica, and a heap of the running ones: the least busy first, then the oldest. Replicas are
- * numbered from the oldest; a draining one keeps its busy slots and leaves the heap.
+ * Tracks the busy slots of each simulated replica, with a heap of the running replicas: the least busy first, then the oldest.
+ * Replicas are numbered from the oldest; a draining one keeps its busy slots and leaves the heap.
  */
 final class ReplicaSlots {
 

@@ -3,7 +3,7 @@ package io.swell.simulator;
 import java.util.List;
 
 /**
- * A contender with another set-point than its default.
+ * A simulated autoscaler whose target utilization, or other main setting, differs from its default.
  *
  * @param value of the set-point; a target is a share of a replica's slots
  */

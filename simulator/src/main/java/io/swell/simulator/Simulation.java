@@ -3,9 +3,8 @@ package io.swell.simulator;
 import java.util.function.Function;
 
 /**
- * Plays one trace with one scaler, event by event, until the last request has ended and the horizon is reached.
- * The same trace, conditions and
- * scaler always give the same result; see {@link Scaler} for the order of simultaneous events.
+ * Simulates one load with one autoscaler, event by event, until the last request has ended and the horizon is reached. The same trace,
+ * conditions and scaler always give the same result; see {@link Scaler} for the order of simultaneous events.
  */
 public final class Simulation {
 

@@ -1,6 +1,9 @@
 package io.swell.simulator;
 
-/** Replicas that start. They become ready in the order in which they were ordered; the newest are cancelled first. */
+/**
+ * The simulated replicas that are still starting. They become ready in the order in which they were ordered; the newest are cancelled
+ * first.
+ */
 final class StartingReplicas {
 
     private double[] readyAt = new double[16];

@@ -1,6 +1,6 @@
 package io.swell.simulator;
 
-/** The requests of one deployment whose replicas are started and drained one by one from outside. It begins without replicas. */
+/** Simulates the requests of one deployment whose replicas the caller starts and drains one by one. It begins without replicas. */
 public final class SteeredPool {
 
     private final SimulatedPool pool;

@@ -1,7 +1,7 @@
 package io.swell.simulator;
 
 /**
- * A change of the target.
+ * A change of the target number of replicas during a simulation.
  *
  * @param at when, in seconds
  */

@@ -2,7 +2,7 @@ package io.swell.simulator;
 
 import java.util.function.Supplier;
 
-/** Observes a run, to show more of it than its {@link Outcome}. */
+/** A listener that receives the events of a simulation, to show more than its {@link Outcome}. */
 public interface Witness {
 
     /** Ignores everything. */

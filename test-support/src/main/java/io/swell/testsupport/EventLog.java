@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Everything that happened, in order, and a way to wait for what has not happened yet. Any thread may add, any may wait;
- * a wait ends with the event it is for, never after a fixed time.
+ * Records events in order, and lets a test wait for an event that has not happened yet. Any thread may add, any may wait; a wait ends
+ * with the event it is for, never after a fixed time.
  *
  * @param <T> an event; its {@code toString} is what a failed wait shows
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A server with a new database on a free port of the loopback address. */
+/** A PostgreSQL server for tests, with a new database on a free port of the loopback address. */
 public final class PostgresServer {
 
     /** PostgreSQL refuses to run as root. */

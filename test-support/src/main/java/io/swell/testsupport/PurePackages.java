@@ -18,10 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * What a pure package may not do: same arguments, same answer, and no trace left behind. Time and chance come in as
- * arguments.
- */
+/** Checks that a package is pure: the same arguments give the same answer, without side effects. Time and chance come in as arguments. */
 public final class PurePackages {
 
     private static final Set<String> TIMES = Set.of(

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A server that stores nothing, on a free port of the loopback address. {@code REDIS_SERVER} names another program, such as Valkey. */
+/**
+ * A Redis server for tests, without persistence, on a free port of the loopback address. {@code REDIS_SERVER} names another program,
+ * such as Valkey.
+ */
 public final class RedisServer {
 
     private static final String PROGRAM = System.getenv().getOrDefault("REDIS_SERVER", "redis-server");

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Routing updates as tests want to write and read them: with refs. */
+/** Builds and reads routing updates with actor refs, for tests. */
 public final class RoutingUpdates {
 
     private RoutingUpdates() {}

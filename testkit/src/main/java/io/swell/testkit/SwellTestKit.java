@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster of one or two nodes, on free ports of the loopback address, with the deployments of the program's own configuration.
- * Requests and responses arrive as copies, encoded as between processes. Closing it does not end the JVM.
+ * Starts a real cluster of one or two nodes for a test, on free ports of the loopback address, with the deployments of the program's
+ * own configuration. Requests and responses arrive as copies, encoded as between processes. Closing it does not end the JVM.
  *
  * <pre>{@code
  * try (SwellTestKit kit = SwellTestKit.start(node -> node.handler("lookup", replica -> new Lookup(pages)))) {

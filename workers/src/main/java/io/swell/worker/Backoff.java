@@ -5,8 +5,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * The time until a job that failed runs again. It doubles with each attempt. Up to a quarter is taken off at random, so that jobs
- * that failed together do not return together.
+ * Computes how long a failed job waits before it runs again. It doubles with each attempt. Up to a quarter is taken off at random, so
+ * that jobs that failed together do not return together.
  *
  * @param first after the first attempt; positive
  * @param longest after any attempt; at least {@code first} and at most a year

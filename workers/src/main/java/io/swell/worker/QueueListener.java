@@ -1,7 +1,7 @@
 package io.swell.worker;
 
 /**
- * What a queue can tell its replica at any time. Thread-safe; no method blocks or throws.
+ * Lets a queue notify its replica at any time, for example of new jobs. Thread-safe; no method blocks or throws.
  *
  * @param <J> class of the jobs
  */

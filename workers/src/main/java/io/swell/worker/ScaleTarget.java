@@ -8,7 +8,10 @@ import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
-/** Something with a size that Swell decides but does not host. Its methods are called in one process at a time, and may block. */
+/**
+ * Something that your program runs, such as a thread pool, and whose size Swell decides. Its methods are called in one process at a
+ * time, and may block.
+ */
 public interface ScaleTarget {
 
     /** The present size. While this fails, nothing is resized. */

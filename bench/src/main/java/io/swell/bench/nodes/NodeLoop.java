@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Four deployments on a pool of real processes, under a load that rises, falls to nothing and rises again. */
+/** Benchmarks a pool of real processes with four deployments, under a load that rises, falls to nothing and rises again. */
 public final class NodeLoop implements Bench {
 
     private static final int NODE_CPU = 4;

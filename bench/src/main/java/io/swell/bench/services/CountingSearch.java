@@ -11,7 +11,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A {@link Search} that only waits and counts. */
+/** A {@link Search} for benchmarks, which only waits and counts its calls. */
 public final class CountingSearch implements Search {
 
     /** Tokens of all replicas in this JVM. */

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** wrk calls a service over HTTP, and the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
- * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM. */
+/**
+ * Benchmarks the HTTP port with wrk, beside the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
+ * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM.
+ */
 public final class HttpCalls implements Bench {
 
     private static final double LEAST_SHARE = 0.7;

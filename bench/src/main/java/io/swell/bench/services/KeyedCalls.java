@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Calls with 1,000 keys from two JVMs, which also run the ten replicas. */
+/** Benchmarks routing by key: calls with 1,000 keys from two JVMs, which also run the ten replicas. */
 public final class KeyedCalls implements Bench {
 
     private static final ObjectMapper JSON = new ObjectMapper();

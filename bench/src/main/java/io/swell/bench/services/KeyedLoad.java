@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
-/** Calls with random keys at random times, however long answers take. */
+/** Sends calls with random keys at random times, however long their responses take. */
 final class KeyedLoad {
 
     static final int KEYS = 1_000;

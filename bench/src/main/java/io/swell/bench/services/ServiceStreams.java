@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** Streams between two JVMs. The second one serves {@code wide} to the first, and reads {@code narrow}, which has one slot. */
+/** Benchmarks streams between two JVMs. The second one serves {@code wide} to the first, and reads {@code narrow}, which has one slot. */
 public final class ServiceStreams implements Bench {
 
     private static final int STREAMS = 2_000;

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Looks for better autoscaling settings, at a node or in files. */
+/** {@code swell advise}: looks for better autoscaling settings, by the load that a running node remembers or that files contain. */
 @Command(
         name = "advise",
         description = {

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** The streams of a command. Results go to {@code out}, everything else to {@code err}. */
+/** The standard input, output and error of a command. Results go to {@code out}, everything else to {@code err}. */
 public record CommandStreams(InputStream in, PrintStream out, PrintStream err) {
 
     /** The streams of the process, always in UTF-8. */

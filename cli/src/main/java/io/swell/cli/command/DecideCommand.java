@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs the decisions of the controller on steps from standard input. */
+/** {@code swell decide}: prints the scaling decisions for loads that it reads from standard input, without a cluster. */
 @Command(
         name = "decide",
         description = "Show what the controller would decide for given load, step by step.",

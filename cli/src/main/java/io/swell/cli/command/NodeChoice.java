@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Common options of the commands that call a node. */
+/** The options that say which node a command asks, and with which token. */
 final class NodeChoice {
 
     /** The checked options. */

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
 /**
- * Starts a node that answers one request and ends. The launcher makes the JVM write an archive of the loaded classes,
- * which later starts use. It is valid only for the same Java and folder of libraries.
+ * {@code swell prepare}: makes later starts faster, by starting a node that answers one request and exits. The launcher makes the JVM
+ * write an archive of the loaded classes, which later starts use. It is valid only for the same Java and folder of libraries.
  */
 @Command(name = "prepare", description = "Prepare this installation, once: later starts take a third less time.")
 final class PrepareCommand implements Callable<Integer> {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to read and play the load of {@code --replay FILE}. */
+/** The options that say how to read and simulate the load of {@code --replay FILE}. */
 final class ReplayOptions {
 
     @Option(

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command that retires nodes of a pool, and may wait until they are gone. */
+/** {@code swell roll} and {@code swell drain}: replace or remove nodes of a pool, and optionally wait until they are gone. */
 abstract class RetireCommand extends Subcommand {
 
     @Option(names = "--cancel", description = "Cancel it. Nodes that are already empty and sealed are still removed.")

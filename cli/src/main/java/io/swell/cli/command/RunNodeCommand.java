@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Reads the options of a node. */
+/** {@code swell node}: reads its options and runs a node. */
 @Command(name = "node", description = "Run one node of a cluster. SIGTERM drains its replicas and stops it.")
 final class RunNodeCommand extends Subcommand {
 

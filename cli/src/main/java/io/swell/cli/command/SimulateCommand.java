@@ -41,8 +41,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Plays one trace with every contender. Numbers are parsed here and not by picocli, so that all problems are reported
- * together.
+ * {@code swell simulate}: simulates one recorded load with each policy that is compared. Numbers are parsed here and not by picocli,
+ * so that all problems are reported together.
  */
 @Command(
         name = "simulate",

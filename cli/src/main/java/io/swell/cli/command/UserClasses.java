@@ -17,8 +17,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * The flag for custom handlers and policies. They are loaded by the context class loader, which an actor system also
- * uses for its threads.
+ * The option {@code --class-path}, which loads the user's handlers and policies. They are loaded by the context class loader, which an
+ * actor system also uses for its threads.
  */
 final class UserClasses {
 

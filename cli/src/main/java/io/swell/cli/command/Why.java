@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Why something is ordered by hand. */
+/** The option {@code --reason}, whose text goes into the audit log. */
 final class Why {
 
     private static final int LONGEST = 200;

@@ -7,7 +7,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.node.demo.DemoMessage;
 
-/** The driver of one process of the demo. */
+/** Generates the demo's load in one of its processes. */
 final class DemoDriver {
 
     static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "swell-demo-driver");

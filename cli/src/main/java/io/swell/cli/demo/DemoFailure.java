@@ -1,6 +1,6 @@
 package io.swell.cli.demo;
 
-/** The demo failed. */
+/** Says why the demo could not run to its end. */
 final class DemoFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** One of the demo's processes: a node, and a driver with its share of the load. */
+/** One of the demo's processes: a node that also sends a share of the load. */
 final class DemoNode {
 
     static final int PROCESSES = 3;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 
 /**
- * The results of a run.
+ * The results that the demo prints at its end.
  *
  * @param seconds the load lasted, without start and stop of the cluster
  * @param processes JVMs that took part

@@ -4,7 +4,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import java.util.List;
 
 /**
- * The values to show at an instant.
+ * The values that the demo displays at one instant.
  *
  * @param status of the cluster
  * @param counts of all drivers together

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The workload of the demo.
+ * The sample deployments of the demo and their load.
  *
  * @param configuration resource with the deployments, in HOCON
  * @param loads in the order of the table

@@ -1,6 +1,6 @@
 package io.swell.cli.demo;
 
-/** The mean number of ongoing requests during a run. */
+/** How the demo's load rises and falls: the mean number of ongoing requests at each time. */
 @FunctionalInterface
 interface LoadShape {
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Main of the demo's further processes. It ends when its standard input is closed, so it never outlives the process
- * that started it.
+ * The main class of the JVMs that the demo starts. It ends when its standard input is closed, so it never outlives the process that
+ * started it.
  */
 final class MemberMain {
 

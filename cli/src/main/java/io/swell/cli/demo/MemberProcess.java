@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A further JVM of the demo. Closing it closes its standard input, which ends it; otherwise it is killed. */
+/** A JVM that the demo has started. Closing it closes its standard input, which ends it; otherwise it is killed. */
 final class MemberProcess implements AutoCloseable {
 
     private static final int PATIENCE_SECONDS = 10;

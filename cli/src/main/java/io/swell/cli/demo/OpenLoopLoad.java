@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One process's share of the load, through its own handles. Open-loop: requests are sent at their scheduled times,
- * whether or not earlier ones have been answered, as independent callers do.
+ * Sends one process's share of the demo's requests. Open-loop: requests are sent at their scheduled times, whether or not earlier ones
+ * have been answered, as independent callers do.
  */
 final class OpenLoopLoad {
 

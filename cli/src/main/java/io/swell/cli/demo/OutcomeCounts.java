@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of one or several drivers by outcome.
+ * Counts the demo's requests by how they ended.
  *
  * @param sent requests begun
  * @param completed answered by the handler

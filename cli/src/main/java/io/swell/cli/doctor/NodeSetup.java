@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The whole configuration of a process, and the mistakes in it that Swell's own keys do not show.
+ * Finds mistakes in a node's settings for Akka, such as wrong seed nodes or roles, which the validation of Swell's own keys cannot
+ * see.
  *
  * @param config resolved, over the defaults that the process would have
  * @param system name of its actor system; empty if only the service's code has it

@@ -11,7 +11,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds in compiled code whether a program lets Swell make the actor system. Its configuration file does not tell. */
+/**
+ * Inspects a program's compiled classes to find out whether Swell or the program creates the actor system. Its configuration file does
+ * not tell.
+ */
 final class NodeStarts {
 
     /** Descriptors of {@code Swell.node()} and {@code Swell.node(Config)}, as the class file of a caller has them. */

@@ -9,7 +9,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
 
-/** The changes that one {@code apply} has made. They are taken back if a later one fails, so that a file is applied whole or not. */
+/**
+ * Records the changes that one {@code swell apply} has made so far. They are taken back if a later one fails, so that a file is
+ * applied whole or not.
+ */
 final class MadeSteps {
 
     private final NodeConnection node;

@@ -1,6 +1,6 @@
 package io.swell.cli.operate;
 
-/** A node refused or was not reached. */
+/** Thrown when a node has refused a command or could not be reached. */
 public final class NotDone extends Exception {
 
     private static final long serialVersionUID = 1L;

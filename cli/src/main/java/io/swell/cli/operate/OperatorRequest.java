@@ -18,8 +18,8 @@ import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
 /**
- * A request of an operator: its form in HTTP, and the text of its answer. Times are durations such as {@code 30m}, or empty for
- * until it is resumed; reasons are for the audit log.
+ * One request of a command to a node: how it is sent over HTTP, and how its answer is printed. Times are durations such as
+ * {@code 30m}, or empty for until it is resumed; reasons are for the audit log.
  *
  * @param path from the root, as in {@code /deployments}
  * @param order the body, as JSON; empty for a query

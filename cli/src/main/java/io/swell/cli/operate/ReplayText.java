@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats replays: as it ran, with the present configuration, and with others. */
+/** Formats the results of a replay: what really happened, and what the present and other settings would have done. */
 public final class ReplayText {
 
     private static final String AUTOSCALING = "autoscaling.";

@@ -3,7 +3,7 @@ package io.swell.cli.operate;
 import io.swell.node.management.view.ChangeView;
 
 /**
- * The change of one deployment.
+ * One step of {@code swell apply}: the change of one deployment.
  *
  * @param method of HTTP: {@code PUT}, or {@code DELETE} to remove the deployment
  * @param body the new configuration as JSON; empty for none

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 
-/** Reads the load of all deployments of a file, and plays it on the file's node pools. */
+/** Reads the load of all deployments of a file, and simulates it on the file's node pools. */
 public final class ClusterPlay {
 
     /** As in replays: about what a person notices. */

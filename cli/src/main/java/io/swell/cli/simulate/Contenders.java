@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Creates the contenders: the deployment with Swell's policies, and the requested baselines. */
+/** Creates the autoscalers that a simulation compares: Swell's policies, and the requested baselines. */
 public final class Contenders {
 
     private static final String TARGET = "autoscaling.target-ongoing-requests";

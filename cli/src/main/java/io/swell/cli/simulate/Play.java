@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Plays one trace with every contender and keeps the results. */
+/** Simulates one load with each autoscaler that is compared, and keeps the results. */
 public final class Play {
 
     /**

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * Load in files, to be played with several configurations.
+ * Recorded load from files, ready to be simulated with several configurations.
  *
  * @param files recorded load, or one table or log
  * @param service times, for load that has none

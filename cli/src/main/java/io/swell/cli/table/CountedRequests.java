@@ -7,8 +7,8 @@ import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes requests of rows with numbers of requests. A row is valid until the next one, but at most for the usual
- * distance of rows, so that gaps in the table are gaps in the load. Within that time requests arrive at random and
+ * Turns rows that give a number of requests into single requests with arrival times. A row is valid until the next one, but at most
+ * for the usual distance of rows, so that gaps in the table are gaps in the load. Within that time requests arrive at random and
  * independently.
  */
 final class CountedRequests {

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The time that a log covers. A server writes a line when a request has ended, so a log has all requests that ended after its first
- * line. Of the time before, it has only those that lasted long enough, such as WebSockets: that time is unknown, not idle.
+ * Determines which period an access log covers completely. A server writes a line when a request has ended, so a log has all requests
+ * that ended after its first line. Of the time before, it has only those that lasted long enough, such as WebSockets: that time is
+ * unknown, not idle.
  */
 final class LoggedTime {
 

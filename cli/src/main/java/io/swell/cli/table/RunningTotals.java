@@ -1,6 +1,6 @@
 package io.swell.cli.table;
 
-/** Readings of a counter that only grows, and begins at 0 again when its server restarts. */
+/** Interprets the readings of a request counter, which only grows and restarts from 0 with its server. */
 final class RunningTotals {
 
     /** Measured counts do not grow so many times in a row. */

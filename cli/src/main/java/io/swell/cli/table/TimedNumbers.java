@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Numbers with times, in nanoseconds from the first one. They may be added in any order and are sorted by time. Beyond
- * a limit they are only counted.
+ * Collects the timestamped values of a table, with times in nanoseconds from the first value. They may be added in any order and are
+ * sorted by time. Beyond a limit they are only counted.
  */
 final class TimedNumbers {
 

@@ -22,9 +22,9 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes a trace of a table, in four steps: {@link InputDecoder} makes text of bytes, {@link Table} rows of text, {@link
- * TraceCells} times and numbers of cells, and this class requests of those. A row is one request, or a number of
- * requests. An {@link AccessLog} takes the place of the two steps in the middle.
+ * Reads a table or an access log as the requests of a simulation. Makes a trace of a table, in four steps: {@link InputDecoder} makes
+ * text of bytes, {@link Table} rows of text, {@link TraceCells} times and numbers of cells, and this class requests of those. A row is
+ * one request, or a number of requests. An {@link AccessLog} takes the place of the two steps in the middle.
  */
 final class TraceReader {
 

@@ -6,8 +6,9 @@ import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sizes for {@code slo.wait}: tells {@link AdaptiveSizing} what happened since the previous evaluation. It evaluates when a
- * report brings news, at most five times a second, and shortly after the next report was due if none came.
+ * The policy {@code adaptive}, which chooses replicas so that few requests wait longer than {@code slo.wait}. It tells
+ * {@link AdaptiveSizing} what happened since the previous evaluation. It evaluates when a report brings news, at most five times a
+ * second, and shortly after the next report was due if none came.
  */
 final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 

@@ -4,7 +4,7 @@ import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
 
 /**
- * What the controller knows of one deployment at one instant.
+ * The load and replicas of one deployment at one instant, as the input of a scaling decision.
  *
  * @param nowMicros monotonic time of the controller's process; one per turn
  * @param queued requests waiting at handles; of missing processes the last value

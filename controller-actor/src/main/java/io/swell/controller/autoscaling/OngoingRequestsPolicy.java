@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling;
 import io.swell.shared.config.AutoscalingConfig;
 
 /**
- * Wants as many replicas as give each {@code target-ongoing-requests}: ongoing requests ÷ target, with its fraction.
+ * Ray Serve's policy: divides the ongoing requests by {@code target-ongoing-requests}, without rounding.
  *
  * <p>While no replica runs it wants the present target: requests that wait for replicas to start do not show how many
  * are needed.

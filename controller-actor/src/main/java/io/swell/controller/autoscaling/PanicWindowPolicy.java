@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sizes by the mean load of a long window, and of a short one while load jumps ("panic"); evaluated every two seconds,
- * as Knative's autoscaler.
+ * Knative's policy: follows the mean load of a long window, and of a short window while load jumps ("panic"). It is evaluated every
+ * two seconds.
  */
 final class PanicWindowPolicy implements WatchingPolicy {
 

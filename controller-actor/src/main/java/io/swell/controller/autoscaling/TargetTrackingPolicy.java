@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the mean load of each sync period with its target, with a tolerance, a memory of earlier recommendations and
- * rate limits; as Kubernetes' HorizontalPodAutoscaler with ongoing requests as an external metric.
+ * The policy of Kubernetes' HorizontalPodAutoscaler, with ongoing requests as an external metric. It compares the mean load of each
+ * sync period with its target, with a tolerance, a memory of earlier recommendations and rate limits.
  */
 final class TargetTrackingPolicy implements WatchingPolicy {
 

@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling;
 import java.io.Serial;
 
 /**
- * Replaces a policy that does not exist or cannot be created. It fails at each decision, so the deployment keeps its
+ * Stands in for a configured policy that does not exist or cannot be created. It fails at each decision, so the deployment keeps its
  * replicas, and other deployments are not affected.
  *
  * @param cause says what is wrong with the configured name

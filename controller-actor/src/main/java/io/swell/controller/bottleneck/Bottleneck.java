@@ -2,7 +2,7 @@ package io.swell.controller.bottleneck;
 
 import java.util.Optional;
 
-/** What keeps a deployment from answering more requests with more replicas. */
+/** The kinds of bottleneck that keep a deployment's throughput from rising with more replicas. */
 public enum Bottleneck {
     /** The processors of its nodes. Replicas on other nodes help. */
     PROCESSORS("processors"),

@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches whether more requests at once bring one deployment more answers. It always looks for {@link Evidence}. With
+ * Detects when more concurrency no longer raises one deployment's throughput. It always looks for {@link Evidence}. With
  * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}. Until one confirms a finding,
  * {@link Doubt} tests it. One thread only.
  */

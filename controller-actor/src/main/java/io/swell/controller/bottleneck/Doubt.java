@@ -1,9 +1,9 @@
 package io.swell.controller.bottleneck;
 
 /**
- * Tests a finding that no {@link Experiment} has confirmed. Requests that get heavier just as replicas are added look like a
- * bottleneck, and go on looking like one while no replica is added. So from time to time nodes are bought for a third more replicas:
- * if throughput follows, the finding was wrong.
+ * Double-checks a suspected bottleneck that no {@link Experiment} has confirmed. Requests that get heavier just as replicas are added
+ * look like a bottleneck, and go on looking like one while no replica is added. So from time to time nodes are bought for a third more
+ * replicas: if throughput follows, the finding was wrong.
  */
 final class Doubt {
 

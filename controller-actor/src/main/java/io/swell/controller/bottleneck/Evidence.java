@@ -3,7 +3,7 @@ package io.swell.controller.bottleneck;
 import java.util.Optional;
 
 /**
- * Looks for a bottleneck in what happened anyway, without an experiment.
+ * Looks for signs of a bottleneck in the normal traffic, without changing the number of replicas.
  *
  * <p>More requests at once that take longer are also what heavier requests look like. The difference is the cause: at a
  * bottleneck, requests take longer <em>because</em> more run at once. So an earlier time is compared with the present only

@@ -3,7 +3,7 @@ package io.swell.controller.bottleneck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for the fewest replicas that give all answers, and keeps a deployment there.
+ * Finds by trial the fewest replicas that still give the full throughput, and keeps a deployment there.
  *
  * <pre>
  * FEWER  take a third of the replicas away; if the answers stay, bisect

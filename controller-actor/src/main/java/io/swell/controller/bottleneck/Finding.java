@@ -1,7 +1,7 @@
 package io.swell.controller.bottleneck;
 
 /**
- * The evidence of a bottleneck: with more requests at once, each took longer.
+ * The measurements that show a bottleneck: with more concurrency, each request took longer.
  *
  * @param fewer a time with fewer requests at once
  * @param more a time with more

@@ -5,7 +5,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the hosts of one deployment's running replicas have measured. */
+/** The CPU use of one deployment's running replicas, as their hosts have measured it. */
 public final class ProcessorUse {
 
     private final DeploymentId deployment;

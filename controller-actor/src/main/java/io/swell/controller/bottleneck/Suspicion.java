@@ -3,7 +3,7 @@ package io.swell.controller.bottleneck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when an experiment is worth its price without {@link Evidence}. There are two signs:
+ * Decides when to test for a bottleneck although there is no {@link Evidence} of one. There are two signs:
  *
  * <ul>
  *   <li>The load has stood still for a while, as a queue or as a constant concurrency: a backlog, or callers in a loop. Such load waits for

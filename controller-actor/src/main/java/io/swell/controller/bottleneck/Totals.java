@@ -1,7 +1,8 @@
 package io.swell.controller.bottleneck;
 
 /**
- * What has been reported of one deployment up to an instant. The first five values after the time never fall.
+ * The cumulative counters of one deployment at one instant, from which throughput and concurrency are computed. The first five values
+ * after the time never fall.
  *
  * @param answers requests that user code answered
  * @param failures requests that ended without an answer

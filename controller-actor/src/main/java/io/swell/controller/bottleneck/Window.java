@@ -1,7 +1,8 @@
 package io.swell.controller.bottleneck;
 
 /**
- * What one deployment did during some time. Means follow from Little's law, so no request is timed.
+ * The throughput, concurrency and response time of one deployment during some seconds. Means follow from Little's law, so no request
+ * is timed.
  *
  * @param waitedSeconds of all requests together, as is {@code workedSeconds}
  * @param isSaturated whether many requests waited all the time

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a deployment's past into {@link Window}s at the arrival of reports. A window ends after some seconds, and when the
- * number of replicas or the saturation changes. It never ends because of the requests at once: long requests raise that
+ * Divides a deployment's recent load into the {@link Window}s that bottleneck detection compares. A window ends after some seconds,
+ * and when the number of replicas or the saturation changes. It never ends because of the requests at once: long requests raise that
  * number, so windows chosen by it would show a bottleneck in any load.
  */
 final class Windows {

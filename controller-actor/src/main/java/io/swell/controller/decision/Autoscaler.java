@@ -19,9 +19,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for all deployments. Work is proportional to what changed: it evaluates deployments with a changed load, another
- * number of running replicas, a changed configuration or a deadline that is due, each once a turn; the others cost nothing,
- * however many there are.
+ * Decides the target number of replicas for all deployments. Work is proportional to what changed: it evaluates deployments with a
+ * changed load, another number of running replicas, a changed configuration or a deadline that is due, each once a turn; the others
+ * cost nothing, however many there are.
  */
 public final class Autoscaler {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Divides a budget among deployments that claim more. Each first gets its minimum; then one replica at a time goes to the
- * deployment of the highest priority with the smallest share for its weight, until nothing fits.
+ * Divides a budget among deployments that together want more than it allows. Each first gets its minimum; then one replica at a time
+ * goes to the deployment of the highest priority with the smallest share for its weight, until nothing fits.
  *
  * <pre>
  * share = (replicas + 1/2) × largest part of a total that one replica takes / weight

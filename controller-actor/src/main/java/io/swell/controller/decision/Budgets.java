@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
 
-/** Shares budgets again at the end of a turn, if a claim of one of their deployments has changed. */
+/** Divides each budget anew when one of its deployments wants another number of replicas. */
 final class Budgets {
 
     private final Queue<SharedBudget> touched = new ArrayDeque<>();

@@ -2,7 +2,7 @@ package io.swell.controller.decision;
 
 import java.util.Locale;
 
-/** The rule that decided in the end. */
+/** Names the rule that determined a decision's target. */
 public enum DecisionReason {
     /** The target becomes what is wanted: nothing is against it, or its delay is over. */
     AS_WANTED,

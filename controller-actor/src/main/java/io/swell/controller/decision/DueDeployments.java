@@ -6,9 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of times at which deployments are due though nothing happens. Deployments that are decided in one turn are
- * mostly due again together, so each time has a linked list of them, and the few times are sorted instead of the many
- * deployments.
+ * A timer queue of the deployments that must be evaluated again even if no report arrives. Deployments that are decided in one turn
+ * are mostly due again together, so each time has a linked list of them, and the few times are sorted instead of the many deployments.
  */
 final class DueDeployments<T> {
 

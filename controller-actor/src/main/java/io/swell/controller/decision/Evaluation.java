@@ -3,7 +3,8 @@ package io.swell.controller.decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision, and how to go on from it. Only the decision is remembered for operators.
+ * The result of evaluating a deployment: the decision, and the state and time for the next evaluation. Only the decision is remembered
+ * for operators.
  *
  * @param dueMicros when to decide again though nothing happens; {@link Long#MAX_VALUE} for never
  */

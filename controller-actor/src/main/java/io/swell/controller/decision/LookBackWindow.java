@@ -5,9 +5,9 @@ import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
 
 /**
- * The load of one deployment over the look-back period, as samples of its cumulative integral (request-microseconds).
- * Mean load over {@code [now - L, now]} is {@code (I(now) - I(now - L)) / L}; at the far edge {@code I} is interpolated
- * between the two samples around it, in whole request-microseconds, so that a constant load gives exactly itself.
+ * Computes a deployment's mean load over the look-back period, from samples of the load's cumulative integral (request-microseconds).
+ * Mean load over {@code [now - L, now]} is {@code (I(now) - I(now - L)) / L}; at the far edge {@code I} is interpolated between the
+ * two samples around it, in whole request-microseconds, so that a constant load gives exactly itself.
  *
  * <p>Samples are at least {@code L / 64} apart; earlier ones are skipped, since each read brings its own {@code (now,
  * integral)} and the near edge is always exact. The far edge is exact where the load was constant between two samples,

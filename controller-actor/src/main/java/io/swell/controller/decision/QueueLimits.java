@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What a deployment's queue or scale target allows, with any policy.
+ * The limits that a worker's queue or a scale target puts on scaling, with any policy.
  *
  * @param problem why the backlog is not known; empty if it is
  * @param usefulReplicas more would get no work

@@ -5,8 +5,8 @@ import io.swell.shared.config.AutoscalingConfig;
 import java.util.Set;
 
 /**
- * The replicas that a deployment needs room for: its target without the delays. It is higher than the target while {@code
- * upscale-delay} runs, and lower while only a delay or a stabilization window holds the target up.
+ * The number of replicas for which the node pools should provide capacity: the target without the scaling delays. It is higher than
+ * the target while {@code upscale-delay} runs, and lower while only a delay or a stabilization window holds the target up.
  *
  * @param least the part of {@code replicas} that does not depend on load. That is the minimum; it is all of them if something other
  *     than load set the target, such as a manual order

@@ -6,7 +6,8 @@ import io.swell.shared.schedule.RecurringWindow;
 import java.util.List;
 
 /**
- * The bounds of a deployment over time. Windows only narrow what the deployment itself allows:
+ * Computes a deployment's minimum and maximum of replicas at a given time from its schedule. Windows only narrow what the deployment
+ * itself allows:
  *
  * <pre>
  * lower = largest minimum of the deployment and of all open windows

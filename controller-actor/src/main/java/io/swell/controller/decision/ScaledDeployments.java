@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All deployments, by the ordinal of their load, and those for which a decision is due. */
+/** The autoscaler's table of all deployments, which also knows those that need a decision. */
 final class ScaledDeployments {
 
     private final ControllerSettings settings;

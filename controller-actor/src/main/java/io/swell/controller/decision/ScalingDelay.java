@@ -1,8 +1,8 @@
 package io.swell.controller.decision;
 
 /**
- * Since when more replicas (or fewer) than the target have been wanted without a break. When the delay is over, the number
- * wanted at that moment counts, not the first, highest or lowest one.
+ * Implements {@code upscale-delay} and {@code downscale-delay}: tracks how long more (or fewer) replicas than the target have been
+ * wanted without a break. When the delay is over, the number wanted at that moment counts, not the first, highest or lowest one.
  *
  * @param direction 1 for more, -1 for fewer, 0 if the target is what is wanted
  * @param sinceMicros first decision of this direction; meaningless for 0

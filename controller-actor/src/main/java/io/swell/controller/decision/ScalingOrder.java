@@ -1,7 +1,7 @@
 package io.swell.controller.decision;
 
 /**
- * A manual order: an operator sets the number of replicas, in place of the policy.
+ * An operator's override, which sets the number of replicas in place of the policy.
  *
  * @param kind whether scaling is paused or a number is set
  * @param replicas the number while the order holds

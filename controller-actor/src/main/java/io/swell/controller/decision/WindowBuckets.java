@@ -1,8 +1,8 @@
 package io.swell.controller.decision;
 
 /**
- * A queue of up to 64 consecutive periods, each with its length and the growth of an integral in it. Each deployment
- * has one, so values take 4 bytes where they fit: 35 minutes, or half a second of 4,000 requests.
+ * Compact storage for a look-back window: a queue of up to 64 consecutive periods, each with its length and the growth of an integral
+ * in it. Each deployment has one, so values take 4 bytes where they fit: 35 minutes, or half a second of 4,000 requests.
  */
 final class WindowBuckets {
 

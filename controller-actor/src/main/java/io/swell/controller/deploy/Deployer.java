@@ -27,8 +27,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Tells the parts of the controller which deployments there are and what operators have ordered; the next turn of the
- * {@link ControlLoop} carries it out. A new controller continues with the saved targets and the replicas it finds.
+ * Tells the parts of the controller which deployments exist and which overrides operators have set; the next turn of the
+ * {@link ControlLoop} acts on that. A new controller continues with the saved targets and the replicas it finds.
  */
 public final class Deployer {
 

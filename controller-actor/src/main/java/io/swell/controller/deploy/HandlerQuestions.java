@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Asks replica hosts whether they have the handlers of applied configurations, and tells the fleet what they answer. Messages between
- * nodes may be lost, so a question is repeated until it is answered.
+ * Asks replica hosts whether they can load the handler classes of applied configurations, and tells the fleet their answers. Messages
+ * between nodes may be lost, so a question is repeated until it is answered.
  */
 final class HandlerQuestions {
 

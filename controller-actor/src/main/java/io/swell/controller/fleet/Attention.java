@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A queue of the deployments that must be planned: those that changed and those that are due. The others cost nothing.
- */
+/** A queue of the deployments whose replicas must be reconciled, because something changed or a timer is due. The others cost nothing. */
 final class Attention {
 
     private record Due(long atMicros, DeploymentId deployment) {}

@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Brings deployments' replicas towards their targets, in three steps: {@link #endUnwanted} stops overdue replicas, and
- * starting ones on hosts that leave and of older versions; {@link #startMissing} starts missing ones of all deployments
- * together; {@link #drainAndTry} drains those on hosts that leave and of older versions, as far as others serve, and
- * surplus ones, and starts those of a version on trial. Until all hosts have reported, only replicas that have ended
- * are removed: others may run unseen. It changes states and sends nothing; {@link OrderBook} derives the orders.
+ * Starts and stops replicas until each deployment has its target number. There are three steps: {@link #endUnwanted} stops overdue
+ * replicas, and starting ones on hosts that leave and of older versions; {@link #startMissing} starts missing ones of all deployments
+ * together; {@link #drainAndTry} drains those on hosts that leave and of older versions, as far as others serve, and surplus ones, and
+ * starts those of a version on trial. Until all hosts have reported, only replicas that have ended are removed: others may run unseen.
+ * It changes states and sends nothing; {@link OrderBook} derives the orders.
  */
 final class DeploymentReconciler {
 

@@ -3,7 +3,7 @@ package io.swell.controller.fleet;
 import io.swell.shared.config.ControllerSettings;
 
 /**
- * The part of {@link ControllerSettings} the fleet needs, in microseconds.
+ * The timeouts and delays for starting and stopping replicas, in microseconds.
  *
  * @param orderTimeoutMicros an order without effect is repeated after this time; also added to the timeout of a
  *     draining replica, because its first order may have been lost

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The replicas of one deployment at an instant.
+ * A snapshot of one deployment's replicas, for decisions and the status.
  *
  * @param target present target; the observed replicas until one has been set
  * @param starting replicas that were ordered and do not run yet

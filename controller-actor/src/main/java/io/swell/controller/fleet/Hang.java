@@ -4,8 +4,8 @@ import io.swell.controller.fleet.ReplicaLife.Running;
 import java.util.List;
 
 /**
- * Whether all replicas of a deployment hang. More replicas would hang as well, so none are added before one has worked
- * for a stable time.
+ * Detects that all replicas of a deployment hang. More replicas would hang as well, so none are added before one has worked for a
+ * stable time.
  */
 final class Hang {
 

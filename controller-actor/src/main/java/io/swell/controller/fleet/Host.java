@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica host: its resources, its replicas, and whether it can be reached. Free resources are summed again after a
- * change, so that rounding errors do not accumulate.
+ * The controller's record of one node that runs replicas: its resources, its replicas, and whether it can be reached. Free resources
+ * are summed again after a change, so that rounding errors do not accumulate.
  */
 final class Host {
 

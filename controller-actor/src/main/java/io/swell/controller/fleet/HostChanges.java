@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes on one replica host, as present states, so that repeated changes have no effect.
+ * The replicas of one host that have changed, each with its present state, so that a repeated report has no effect.
  *
  * @param base sequence of the report since which these are all changes; {@link #EVERYTHING} for an inventory, which
  *     lists all replicas

@@ -1,8 +1,8 @@
 package io.swell.controller.fleet;
 
 /**
- * The one rule for where a replica goes: of the hosts that have room, the one with the lowest rank. {@link Placement} follows it with real
- * replicas, and the node planner with those that it would add or move. The first of these that differs decides:
+ * Ranks the hosts that have capacity for a replica; the replica goes to the host with the lowest rank. {@link Placement} follows it
+ * with real replicas, and the node planner with those that it would add or move. The first of these that differs decides:
  *
  * <ol>
  *   <li>fewer failures: a broken host is also the emptiest one, and would be chosen for ever

@@ -4,7 +4,10 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
 
-/** What the fleet must know of the node pools. The defaults describe a cluster without one. */
+/**
+ * Tells replica placement what the node pools are doing, such as whether a new node is coming. The defaults describe a cluster without
+ * one.
+ */
 public interface NodeSupply {
 
     NodeSupply NONE = new NodeSupply() {};

@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Takes in a host's report: changes the states of known replicas, adopts unknown ones, and removes those that have
- * ended or are missing in an inventory. A replica that fails or vanishes counts as a failure of its deployment, unless
- * its host leaves.
+ * Updates the controller's record of replicas from a host's report: changes the states of known replicas, adopts unknown ones, and
+ * removes those that have ended or are missing in an inventory. A replica that fails or vanishes counts as a failure of its
+ * deployment, unless its host leaves.
  */
 final class Observations {
 

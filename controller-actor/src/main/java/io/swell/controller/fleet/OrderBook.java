@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the due orders of one plan: first all starts and reconfigurations, then drains, then stops. Orders to hosts that cannot be
- * reached wait.
+ * Collects the commands to hosts that are due in one turn: first all starts and reconfigurations, then drains, then stops. Orders to
+ * hosts that cannot be reached wait.
  */
 final class OrderBook {
 

@@ -3,7 +3,7 @@ package io.swell.controller.fleet;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.TreeMap;
 
-/** What fits on a node, for {@link Placement} and for the node planner. */
+/** Calculates how many replicas fit on a node, for {@link Placement} and for the node planner. */
 public final class Packing {
 
     /** Amounts closer than this, relative to what the node has, are equal: ten times 0.1 fits into 1. */

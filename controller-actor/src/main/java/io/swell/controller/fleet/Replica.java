@@ -9,7 +9,7 @@ import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One replica: its id, its host and its state. */
+/** The controller's record of one replica: its id, its host and its state. */
 final class Replica {
 
     private final ReplicaId id;

@@ -26,9 +26,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All replicas of all deployments. The controller tells it what happens ({@code deploy}, {@code setTarget}, {@code
- * hostReported}…), and {@link #plan} returns the orders to send. It repeats orders whose effect the host does not
- * report. All times are monotonic microseconds of one JVM.
+ * Tracks all replicas of the cluster, and plans which to start, drain and stop. The controller tells it what happens ({@code deploy},
+ * {@code setTarget}, {@code hostReported}…), and {@link #plan} returns the orders to send. It repeats orders whose effect the host
+ * does not report. All times are monotonic microseconds of one JVM.
  *
  * <p>If the controller dies between two steps, a new fleet adopts the replicas that hosts report. Orders that were
  * under way are visible there, now or later.

@@ -3,7 +3,10 @@ package io.swell.controller.fleet;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 
-/** An order to one host. Orders are idempotent: each is repeated until the host reports its effect. */
+/**
+ * A command to one host, such as to start or stop a replica. Orders are idempotent: each is repeated until the host reports its
+ * effect.
+ */
 public sealed interface ReplicaOperation {
 
     ReplicaId replica();

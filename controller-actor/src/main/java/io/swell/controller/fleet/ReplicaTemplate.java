@@ -4,7 +4,7 @@ import io.swell.shared.config.ResourceAmounts;
 import java.time.Duration;
 
 /**
- * What all replicas of a deployment have in common.
+ * The settings from which each replica of a deployment is started.
  *
  * @param version equal for equal code and configuration; a replica of another version is out of date
  * @param resources of its host that each replica uses, until the host no longer reports it

@@ -1,6 +1,6 @@
 package io.swell.controller.fleet;
 
-/** A canary of one deployment: some replicas of another version, which run beside those of the target. */
+/** The replicas of a canary, which run a new configuration beside the deployment's regular replicas. */
 final class ReplicaTrial {
 
     private final ReplicaTemplate template;

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * How many replicas to start and which to retire, so that a new version comes in before the old one goes: at most
- * {@link #surge} replicas beyond the target at a time, and no fewer than the target serve. If starts do not end, up to
- * another surge starts beside them, so that one broken host does not stop an update. Without older replicas, the
- * result is the target less the present replicas. Stopping old replicas first would cost capacity, and a deployment with
- * one replica would be unavailable.
+ * Plans the next step of replacing a deployment's replicas with a new version. How many replicas to start and which to retire, so that
+ * a new version comes in before the old one goes: at most {@link #surge} replicas beyond the target at a time, and no fewer than the
+ * target serve. If starts do not end, up to another surge starts beside them, so that one broken host does not stop an update. Without
+ * older replicas, the result is the target less the present replicas. Stopping old replicas first would cost capacity, and a
+ * deployment with one replica would be unavailable.
  */
 final class RollingUpdate {
 

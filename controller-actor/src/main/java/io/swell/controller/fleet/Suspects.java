@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts on which replicas of one deployment fail, so that the node planner does not count on their room. Failures alone do not tell a
- * sick host from broken code or a database that is down. The host is at fault only if a replica has started on another node of its pool
- * in between.
+ * Tracks the hosts on which replicas of one deployment fail, so that the node planner does not count on their capacity. Failures alone
+ * do not tell a sick host from broken code or a database that is down. The host is at fault only if a replica has started on another
+ * node of its pool in between.
  */
 final class Suspects {
 

@@ -7,8 +7,8 @@ import io.swell.shared.config.DeploymentConfig;
 import java.util.Arrays;
 
 /**
- * How many replicas a deployment with a backlog will still need when a new node comes. A policy counts waiting requests like
- * running ones, and for a look-back period after they are gone; nodes bought for those would come to nothing.
+ * Predicts how many replicas a deployment with waiting requests will still need by the time a new node has started. A policy counts
+ * waiting requests like running ones, and for a look-back period after they are gone; nodes bought for those would come to nothing.
  *
  * <pre>
  * steady = arrival rate × service time                   requests in service once the backlog is gone

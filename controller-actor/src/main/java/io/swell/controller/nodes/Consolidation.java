@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the nodes that the pools can do without, because their replicas fit on the others. Empty nodes come first, then the dearest,
- * then those that are easiest to empty. Every other node gets a reason why it stays.
+ * Finds nodes that can be removed, because their replicas fit on the other nodes. Empty nodes come first, then the dearest, then those
+ * that are easiest to empty. Every other node gets a reason why it stays.
  */
 final class Consolidation {
 

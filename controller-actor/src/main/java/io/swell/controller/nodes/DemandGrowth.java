@@ -3,8 +3,8 @@ package io.swell.controller.nodes;
 import java.util.Arrays;
 
 /**
- * How much the demand on a pool grows while a node starts, at the 90th percentile of the last hour. Time before the first sample
- * counts as without growth, so a single step keeps no room free.
+ * Measures how much the demand on a pool grows while a node starts, to size its spare capacity; the 90th percentile of the last hour.
+ * Time before the first sample counts as without growth, so a single step keeps no room free.
  */
 final class DemandGrowth {
 

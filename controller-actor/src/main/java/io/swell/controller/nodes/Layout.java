@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds room for the replicas that are missing, on paper: on open nodes, then on closed ones, then on those that are ordered, and
- * then on new nodes of the cheapest pool that fits. It changes neither the fleet nor a pool.
+ * Plans where the missing replicas would go: on open nodes, then on closed nodes, then on nodes that are starting, and then on new
+ * nodes of the cheapest pool that fits. It changes neither the fleet nor a pool.
  *
  * <p>Only credible room counts. Nodes are ordered beside one that is overdue or lost, beside an order that the provider cannot fill,
  * and beside a node that {@link Room#rejects rejects} the replicas.

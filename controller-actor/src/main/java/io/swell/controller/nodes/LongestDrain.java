@@ -4,7 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 
 /**
- * The most time that a node needs once it is told to end, to compare with the time that its platform allows.
+ * Computes the longest time that a node needs to stop gracefully, to compare it with its platform's grace period.
  *
  * @param job the longest {@code graceful-shutdown-timeout}, which is that of {@code deployment}
  * @param replacement how long replicas may go on taking jobs, until they are replaced

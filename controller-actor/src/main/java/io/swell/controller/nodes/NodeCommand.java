@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** What the planner wants done. A node goes in three steps: {@link Close}, {@link Seal}, and its removal in a {@link Call}. */
+/**
+ * An action that the node planner asks for. A node goes in three steps: {@link Close}, {@link Seal}, and its removal in a
+ * {@link Call}.
+ */
 public sealed interface NodeCommand {
 
     /**

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Adds up the node-seconds of one pool by what they were paid for. A node is paid from its order until it is no longer listed. */
+/** Adds up the paid node-seconds of one pool, by what they were used for. A node is paid from its order until it is no longer listed. */
 final class NodeLedger {
 
     /** Keeps a status within one message. */

@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The nodes that a pool has ordered and its provider does not list yet. A provider only keeps a count, so orders have no identity: a new
- * machine fills the oldest. An order is <i>stuck</i> if it is overdue or the provider names a problem, and is then no longer counted on.
+ * Tracks the nodes that a pool has requested and its provider does not list yet. A provider only keeps a count, so orders have no
+ * identity: a new machine fills the oldest. An order is <i>stuck</i> if it is overdue or the provider names a problem, and is then no
+ * longer counted on.
  */
 final class OpenOrders {
 

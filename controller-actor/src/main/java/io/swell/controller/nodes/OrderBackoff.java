@@ -1,8 +1,8 @@
 package io.swell.controller.nodes;
 
 /**
- * After a node has failed to come, a pool orders one at a time, with growing pauses. If the provider only had no node, trying costs
- * nothing: there is no pause, but other pools come first for a while.
+ * Slows down a pool's launches after a node has failed to start: one node at a time, with growing pauses. If the provider only had no
+ * node, trying costs nothing: there is no pause, but other pools come first for a while.
  */
 final class OrderBackoff {
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The latest plan, for operators. It is put into words only when someone asks.
+ * The node planner's latest result, from which the status explains each node. It is put into words only when someone asks.
  *
  * @param waiting by pool, the surplus nodes that are not closed yet
  * @param hold why no node is removed now; empty if nodes are

@@ -24,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the planner remembers of one pool from one plan to the next, and the commands that follow for it from a plan. */
+/** The planner's state of one pool between plans; it also turns a plan into commands for that pool. */
 final class Pool {
 
     /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a controller has measured of a pool, for the next one. No decision is unsafe without it.
+ * A pool's measurements, such as start times and cost, in the form that is saved for the next controller. No decision is unsafe
+ * without it.
  *
  * @param startMicros how long the latest nodes took to start, oldest first
  * @param secondsByNeed how long the load needed 0, 1, 2 and more nodes

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The roll and the drains of one pool, which the next controller must continue.
+ * The roll and the drains under way in one pool, which the next controller must continue.
  *
  * @param version of the pool when it was last rolled or first seen
  * @param resources that the pool declared then

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of a {@link NodeCommand.Call}.
+ * A provider's answer to a {@link NodeCommand.Call}.
  *
  * @param listing from after its other calls; empty if it failed
  * @param failures the cause for each method of the provider that failed

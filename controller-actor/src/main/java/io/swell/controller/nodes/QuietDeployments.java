@@ -11,8 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells the fleet which share of its declared processors each deployment's only replica reserves: twice what it has used in about the
- * last minute. Its use is the share of its slots that are busy, or of its processors as its host measures them, whichever is more.
+ * Lets mostly idle deployments share CPUs. Tells the fleet which share of its declared processors each deployment's only replica
+ * reserves: twice what it has used in about the last minute. Its use is the share of its slots that are busy, or of its processors as
+ * its host measures them, whichever is more.
  *
  * <p>The unused halves add up to one reserve for all quiet deployments on a host. For 16 independent requests at a time that is four
  * standard deviations, and it needs no rule of its own in placement, since shares add up like any other resource.

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Versions whose replicas fail on nodes of one pool, or whose class is missing there. That says nothing of the next node, which may
- * have a sound disk or a newer image, so one is tried. If it fails too, the pool pauses for that version: broken code must not buy
- * node after node.
+ * Remembers which versions of deployments cannot start on a pool's nodes, so that the pool does not keep launching nodes for them.
+ * That says nothing of the next node, which may have a sound disk or a newer image, so one is tried. If it fails too, the pool pauses
+ * for that version: broken code must not buy node after node.
  */
 final class Rejections {
 

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to move the replicas of some nodes elsewhere, on paper and largest first. It takes room of the {@link Layout} until it is
- * undone. Every removal of a node is planned with it, whatever the reason.
+ * Works out whether the replicas of some nodes would fit elsewhere, largest first, without moving any. It takes room of the
+ * {@link Layout} until it is undone. Every removal of a node is planned with it, whatever the reason.
  */
 final class Relocation {
 

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Takes the nodes that are to be retired through their first two steps, during one plan:
+ * Empties nodes that must go, such as in a roll. Takes the nodes that are to be retired through their first two steps, during one
+ * plan:
  *
  * <pre>
  * find room for its replicas, and order a node if there is none

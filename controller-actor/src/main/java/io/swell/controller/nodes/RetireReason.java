@@ -1,6 +1,6 @@
 package io.swell.controller.nodes;
 
-/** Why a node is retired although its room may be needed. Of several reasons, the first takes precedence. */
+/** Why a node must go although its capacity may still be needed. Of several reasons, the first takes precedence. */
 public enum RetireReason {
     /** An operator has drained it. */
     DRAINED("drained", "drained"),

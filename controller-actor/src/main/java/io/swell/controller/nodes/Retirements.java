@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which nodes of one pool are to be retired, and why. {@link Replacements} carries that out, in the same steps for every reason. */
+/**
+ * Determines which nodes of one pool must go although their capacity is needed, and why. {@link Replacements} carries that out, in the
+ * same steps for every reason.
+ */
 final class Retirements {
 
     static final String ITS_TURN = "waits for its turn";

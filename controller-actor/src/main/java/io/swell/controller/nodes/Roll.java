@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Which nodes of a pool are outdated, and whether replacing them has stopped. A node is outdated if it was listed when the roll began,
- * so it need not know its own version, and every provider can be rolled.
+ * Tracks a rolling replacement of a pool's nodes: which nodes are outdated, and whether a failure has stopped the roll. A node is
+ * outdated if it was listed when the roll began, so it need not know its own version, and every provider can be rolled.
  */
 final class Roll {
 

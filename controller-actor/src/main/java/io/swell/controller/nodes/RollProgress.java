@@ -1,7 +1,7 @@
 package io.swell.controller.nodes;
 
 /**
- * A roll that is not done.
+ * How far an unfinished roll of a pool has come.
  *
  * @param nodes that it began with
  * @param left of these, how many still exist

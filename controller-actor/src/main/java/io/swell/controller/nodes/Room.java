@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The free resources of a present or future node during one plan. Amounts are arrays, since a plan compares them a million times. */
+/**
+ * The free resources of a running or planned node, while the planner places replicas. Amounts are arrays, since a plan compares them a
+ * million times.
+ */
 final class Room {
 
     /** Amounts of resources, by their position in {@link Shapes}. */

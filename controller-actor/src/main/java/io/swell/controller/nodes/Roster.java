@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines of one pool from the {@link OpenOrders order} that each fills to its end, from the provider's listing and the hosts' reports. A new controller
- * rebuilds it from these two, so nothing is ordered twice and nothing is forgotten.
+ * Tracks each machine of one pool from its launch to its termination, by the provider's listing and the hosts' reports. A new
+ * controller rebuilds it from these two, so nothing is ordered twice and nothing is forgotten.
  *
  * <pre>
  * order ─► ORDERED ─► JOINED ─┬─► LOST ─┬─► JOINED again, if the platform restarts its process

@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps room free in each pool, as replicas on paper of the size that the pool holds most of: free fragments in which none fits
- * are no reserve. Replicas that run although they are not needed are a reserve already. {@code spare = auto} follows only the
- * deployments whose policy has no reserve of its own.
+ * Keeps spare capacity in each pool for rising load. Keeps room free in each pool, as replicas on paper of the size that the pool
+ * holds most of: free fragments in which none fits are no reserve. Replicas that run although they are not needed are a reserve
+ * already. {@code spare = auto} follows only the deployments whose policy has no reserve of its own.
  */
 final class SpareRoom {
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Members that match no listed machine: with a wrong {@code SWELL_NODE_ID}, of a pool that was renamed, or without a pool. Any running
- * machine that seems not to have joined may be one of them, and may be serving.
+ * Tracks cluster members that match no machine in a provider's list: with a wrong {@code SWELL_NODE_ID}, of a pool that was renamed,
+ * or without a pool. Any running machine that seems not to have joined may be one of them, and may be serving.
  */
 final class Strangers {
 

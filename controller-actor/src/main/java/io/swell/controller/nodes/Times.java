@@ -3,7 +3,7 @@ package io.swell.controller.nodes;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Microseconds from durations, and in words. */
+/** Converts durations to microseconds, and microseconds to text. */
 final class Times {
 
     static final long SECOND = 1_000_000;

@@ -6,8 +6,8 @@ import akka.actor.typed.ExtensionId;
 import java.util.function.Supplier;
 
 /**
- * Whether a controller in this process may use the providers. The controller of a second cluster would find the machines of the real
- * one in a provider's list, miss them among its members, and end them.
+ * Lets a controller use the node providers only while its cluster has a majority of the controller nodes. The controller of a second
+ * cluster would find the machines of the real one in a provider's list, miss them among its members, and end them.
  */
 public final class PoolGate implements Extension {
 

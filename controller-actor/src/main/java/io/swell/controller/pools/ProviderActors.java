@@ -12,7 +12,7 @@ import io.swell.shared.config.NodePoolConfig;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The actor of each pool in this process. */
+/** Starts and holds the {@link ProviderActor} of each pool in this process. */
 public final class ProviderActors implements Extension {
 
     private static final ExtensionId<ProviderActors> ID = new ExtensionId<>() {

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a controller saves for the next one: maps of texts in Distributed Data, replicated to each process that may host
- * the controller. Only those processes count for a majority; a program's own Distributed Data is separate. {@link
- * StateStore} also keeps each copy on disk, for a restart of all nodes.
+ * Replicates the controller's saved state to every controller node, as maps of texts in Akka's Distributed Data. Only those processes
+ * count for a majority; a program's own Distributed Data is separate. {@link StateStore} also keeps each copy on disk, for a restart
+ * of all nodes.
  *
  * <p>Entries are ordered by a time of their own, not by terms: after a stop of all nodes, one that missed changes may
  * start first, and take higher terms than those that made the changes. A controller replaces only what it has read,

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target and the term of the controller that set it, as {@link SavedTexts} saves it: text such as {@code 3:-17:6},
- * that is term number, holder and target. A manual order follows, such as {@code :scale:6:1900000000000}: kind,
- * replicas and end.
+ * The saved form of a deployment's target. A target and the term of the controller that set it, as {@link SavedTexts} saves it: text
+ * such as {@code 3:-17:6}, that is term number, holder and target. A manual order follows, such as {@code :scale:6:1900000000000}:
+ * kind, replicas and end.
  *
  * @param target replicas, at least 0
  * @param order the manual order that held; null for none

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The state of a policy and the term of the controller that saved it, as {@link SavedTexts} saves it: text such as
- * {@code 3:-17:com.acme.NightShift:c3RhdGU=}, that is term number, holder, policy, and the state in Base64.
+ * The saved form of what a policy has learned. The state of a policy and the term of the controller that saved it, as
+ * {@link SavedTexts} saves it: text such as {@code 3:-17:com.acme.NightShift:c3RhdGU=}, that is term number, holder, policy, and the
+ * state in Base64.
  *
  * @param policy name of the policy
  * @param state as the policy returned it

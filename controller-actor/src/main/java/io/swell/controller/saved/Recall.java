@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Reads the {@link SavedTexts} while a controller starts, and then tells it of changes.
+ * Reads the saved state while a controller starts, and then tells the controller of later changes.
  *
  * <p>If not all nodes answer that are asked for a map, a majority is; if none answers, it is read from this process alone.
  * Other messages to the controller are dropped meanwhile: senders repeat what is not answered.

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What operators have applied to one pool and ordered for its nodes, as controllers save it: a line of JSON such as {@code
- * {"format":1,"term":3,"holder":-17,"revision":2,"settings":{…},"orders":{"version":"1.4","outdated":["i-1"],…}}}.
+ * The saved form of a pool's applied settings, roll and drains. What operators have applied to one pool and ordered for its nodes, as
+ * controllers save it: a line of JSON such as
+ * {@code {"format":1,"term":3,"holder":-17,"revision":2,"settings":{…},"orders":{"version":"1.4","outdated":["i-1"],…}}}.
  *
  * @param term of the controller that saved it
  * @param revision grows by one with every change of the settings

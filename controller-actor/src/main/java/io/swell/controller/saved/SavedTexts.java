@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one controller reads of its predecessors and saves for its successor: targets with manual orders, applied
- * configurations, and states of policies. Each is a text in {@link ControllerData} that names the term of its writer.
+ * Reads the state that earlier controllers saved, and saves it for the next: targets with overrides, applied configurations, and
+ * states of policies. Each is a text in {@link ControllerData} that names the term of its writer.
  *
  * <p>Only an operator's change of a configuration waits for its write. If no majority takes a write, it is in the local
  * copy at once and gossip spreads it. A text that cannot be read, such as that of a later version, is ignored and may be

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * First phase of a controller that starts: takes a term that is higher than all earlier ones.
+ * Takes a term number higher than all earlier ones when a controller starts, so that nodes ignore its predecessors.
  *
  * <p>The latest term is part of {@link ControllerData}: read from a majority, raised, written to a majority, read
  * again. Two controllers on two sides of a split cannot both have a majority; if two raise the term at the same time,

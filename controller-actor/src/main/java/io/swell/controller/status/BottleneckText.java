@@ -10,7 +10,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
-/** A bottleneck in words, with the numbers that show it. */
+/** Describes a bottleneck for operators, with the numbers that show it. */
 final class BottleneckText {
 
     /** Answers that differ by less than this share have stayed. */

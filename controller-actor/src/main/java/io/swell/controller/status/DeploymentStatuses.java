@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The status of one deployment: its load, its target, its replicas, and the reason of the latest decision. */
+/** Builds the status of one deployment: its load, its target, its replicas, and the reason of the latest decision. */
 final class DeploymentStatuses {
 
     /** Fewer failures in a row may be chance. */

@@ -9,7 +9,7 @@ import io.swell.shared.protocol.NodesStatus.PoolStatus;
 import io.swell.shared.protocol.NodesStatus.RollStatus;
 import java.util.Optional;
 
-/** The status of the pools: the planner's latest plan, with what operators have applied and ordered. */
+/** Builds the status of the pools from the planner's latest plan and the operators' changes, rolls and drains. */
 record PoolStatuses(NodePlanner planner, AppliedPools applied) {
 
     /** Empty before the first plan. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Fills one page of a status with the entries after a cursor, as far as they fit a frame of Artery (256 KiB). */
+/** Splits a large status into pages that each fit into one Akka message (256 KiB). */
 final class StatusPager {
 
     /** Far below a frame, since the size of an entry is estimated. */

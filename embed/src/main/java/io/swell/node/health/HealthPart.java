@@ -9,7 +9,7 @@ import io.swell.shared.config.SwellSettings;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /alive} and {@code /ready}: 200, or 503 with the reason. */
+/** Serves the probes {@code /alive} and {@code /ready}: 200, or 503 with the reason. */
 public final class HealthPart implements ManagementPart {
 
     @Override

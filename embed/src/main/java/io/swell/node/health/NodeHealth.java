@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
- * Whether this process must be restarted, and whether it is ready for its work. Neither depends on the controller:
- * without one, requests continue, and a restart would only do harm.
+ * Determines whether this process must be restarted, and whether it is ready for its work. Neither depends on the controller: without
+ * one, requests continue, and a restart would only do harm.
  */
 public final class NodeHealth implements Extension {
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each order that arrives over HTTP: the sender's role, name and address, the order, its reason, and the
- * status of the response. The logger has its own name, so that its lines can be kept apart.
+ * Logs each operator's command that arrives over HTTP: the sender's role, name and address, the command, its reason, and the status of
+ * the response. The logger has its own name, so that its lines can be kept apart.
  */
 final class AuditLog {
 

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Sends the questions and orders of this process to the controller, on whichever node it runs. An answer fails with a
+ * Sends this process's queries and commands to the controller, on whichever node it runs. An answer fails with a
  * {@code TimeoutException} if it does not arrive in time; an order may have been carried out then.
  */
 public final class ControllerClient {

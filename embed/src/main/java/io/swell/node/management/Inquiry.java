@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Asks the controller a question that changes nothing. A question is lost while no controller runs or it fails over, so it
- * is repeated every second until the time is over.
+ * Sends a read-only query to the controller. A question is lost while no controller runs or it fails over, so it is repeated every
+ * second until the time is over.
  */
 final class Inquiry {
 

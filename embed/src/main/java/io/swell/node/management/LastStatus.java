@@ -10,10 +10,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The controller's latest answers, which are shown while no controller answers: the list of all deployments, and single
- * ones.
- */
+/** Caches the controller's latest status, so that the endpoint can show it during a fail-over. */
 final class LastStatus {
 
     private static final int MOST_SINGLE = 256;

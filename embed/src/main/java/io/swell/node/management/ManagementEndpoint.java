@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP endpoint of a process. It limits connections, the size of requests, and the time until the first request of
- * a connection. It answers until the node has left the cluster; running requests then have two more seconds. See
- * docs/adr/0070-management-at-any-node-on-loopback.md.
+ * The HTTP server of a node for operators: live page, commands, metrics and probes. It limits connections, the size of requests, and
+ * the time until the first request of a connection. It answers until the node has left the cluster; running requests then have two
+ * more seconds. See docs/adr/0070-management-at-any-node-on-loopback.md.
  */
 public final class ManagementEndpoint {
 

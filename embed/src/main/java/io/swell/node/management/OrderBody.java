@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of an order, read strictly: one JSON object in the body, parameters of the URL, or both.
+ * Parses the fields of an operator's command strictly, from a JSON object in the body, parameters of the URL, or both.
  *
  * @param replicas {@code "replicas": 8}; 0 if the order has no such field
  * @param duration {@code "for": "30m"}; empty for until it is resumed

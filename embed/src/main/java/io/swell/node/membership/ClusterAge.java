@@ -1,8 +1,8 @@
 package io.swell.node.membership;
 
 /**
- * Decides which of two clusters with the same seed nodes gives up if the {@link Quorum} does not: the younger one. Both compute the same, since the time at
- * which a cluster was formed does not change, unlike its size.
+ * Breaks the tie between two clusters with the same seed nodes when neither has the {@link Quorum}: the younger cluster gives up. Both
+ * compute the same, since the time at which a cluster was formed does not change, unlike its size.
  *
  * <p>A cluster without a node that can run the controller is younger than all others, and stays so. One that was formed by
  * version 0.1 is older than all others, since its nodes do not give up.

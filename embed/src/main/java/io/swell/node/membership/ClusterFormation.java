@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the actor of {@link SeedNodes} and the watch for {@link MovedHosts}, once in a system. {@code swell-node.conf} lets Akka load this extension together with
- * its cluster, since a program may start Swell much later, and {@link FirstSeedMailbox} leaves it to this actor to form a cluster.
+ * The Akka extension that forms or joins the cluster: it starts {@link SeedNodes} and {@link MovedHosts} once in an actor system.
+ * {@code swell-node.conf} lets Akka load this extension together with its cluster, since a program may start Swell much later, and
+ * {@link FirstSeedMailbox} leaves it to this actor to form a cluster.
  */
 public final class ClusterFormation extends ExtensionId<ClusterFormation.Started> {
 

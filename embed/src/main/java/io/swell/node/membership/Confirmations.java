@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Proves that a majority is in this node's cluster now. The list of members does not: a node that was cut off or frozen keeps an old
- * one for some seconds. So it asks the voters regularly, and an answer holds for a while from the time of its question.
+ * Checks that a majority of the controller nodes is in this node's cluster right now. The list of members does not: a node that was
+ * cut off or frozen keeps an old one for some seconds. So it asks the voters regularly, and an answer holds for a while from the time
+ * of its question.
  *
  * @param <N> an address
  */

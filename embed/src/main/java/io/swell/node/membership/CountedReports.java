@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Selects the reports of unreachable members that a downing strategy is to know: those from this node's {@linkplain
- * OwnSide side}, without those of members that are given up.
+ * Selects which reports of unreachable members the split brain resolver uses: those from this node's {@linkplain OwnSide side}, except
+ * those of members that are being removed.
  *
  * <p>If a member reports others and is itself reported, Akka assumes a broken connection, and downs all members if that
  * does not change. Two crashes a few seconds apart look the same if the second victim had reported the first (akka-core

@@ -9,9 +9,9 @@ import com.typesafe.config.ConfigValueFactory;
 import scala.collection.immutable.Seq;
 
 /**
- * Akka's check that all nodes remove lost nodes in the same way. For it, {@link SwellDowningProvider} and Akka's split brain
- * resolver count as the same: a cluster may have both while its nodes adopt {@code swell-node.conf}. Named by {@code
- * akka.cluster.configuration-compatibility-check.checkers}.
+ * Adapts Akka's check that all nodes have the same downing provider. For it, {@link SwellDowningProvider} and Akka's split brain
+ * resolver count as the same: a cluster may have both while its nodes adopt {@code swell-node.conf}. Named by
+ * {@code akka.cluster.configuration-compatibility-check.checkers}.
  */
 public final class DowningProviderCheck extends JoinConfigCompatChecker {
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * Finds the nodes whose crash ends all others, because the split brain resolver then gives up the rest. It knows Swell's
- * resolver and Akka's; with another downing provider it finds none.
+ * Finds the nodes whose crash would make the split brain resolver stop all other nodes too. It knows Swell's resolver and Akka's; with
+ * another downing provider it finds none.
  */
 public final class IndispensableNodes {
 

@@ -13,8 +13,8 @@ import scala.collection.immutable.SortedSet;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Keeps the side of a partition with more members of a role; of equal sides, the one with more members; of equal ones
- * again, the one with the lowest address.
+ * The rule for which side of a network split survives. Keeps the side of a partition with more members of a role; of equal sides, the
+ * one with more members; of equal ones again, the one with the lowest address.
  *
  * <p>Akka's {@code KeepMajority} does not look at other members: with two controllers, the crash of the lower one would
  * end all nodes, however many there are. And if all members with the role have left, it downs all nodes when one is lost.

@@ -3,7 +3,7 @@ package io.swell.node.membership;
 import java.util.Set;
 
 /**
- * What a node remembers of its cluster from one start to the next.
+ * What a node saves about its cluster for its next start, so that it forms no second cluster.
  *
  * @param voters the members that can run the controller, itself included; empty if not known
  * @param lost nodes that an operator has declared lost for good

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what a member does about nodes that have the same seed nodes and are in another cluster: it gives up if its own cluster
- * {@linkplain Side#givesUpFor must}, and otherwise logs that there are two.
+ * Handles the discovery of a second cluster with the same seed nodes: this node exits if its own cluster {@linkplain Side#givesUpFor
+ * must give up}, and otherwise logs that there are two.
  */
 final class OtherClusters {
 

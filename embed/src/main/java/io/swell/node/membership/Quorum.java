@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells the real cluster from a second one: the real one has most of the voters, the nodes that can run the controller.
+ * Distinguishes the real cluster from an accidental second one: the real cluster has a majority of the controller nodes, called
+ * voters.
  *
  * <p>Voters are the seed nodes and the other members with the role {@code controller}. Seed nodes count however long they are away,
  * and all nodes name the same ones, so among them two clusters cannot both have a majority, even after disks were lost. Other voters

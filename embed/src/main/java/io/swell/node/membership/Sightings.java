@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Nodes that were seen in another cluster. One that has just joined this one is not known everywhere, and one that was removed
- * takes some seconds to notice, so only a node that is seen for some time counts.
+ * Remembers which nodes were seen in another cluster, and for how long. One that has just joined this one is not known everywhere, and
+ * one that was removed takes some seconds to notice, so only a node that is seen for some time counts.
  *
  * @param <N> a node
  */

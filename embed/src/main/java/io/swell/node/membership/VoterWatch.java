@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's {@link Quorum} up to date with Akka's members, saves it, and opens the {@link PoolGate} while {@link
- * Confirmations} prove a majority. It belongs to the actor of {@link SeedNodes}, which sends its questions.
+ * Tracks and saves the list of controller nodes (the {@link Quorum}), and lets the pools scale ({@link PoolGate}) while
+ * {@link Confirmations} prove that a majority of them is present. It belongs to the actor of {@link SeedNodes}, which sends its
+ * questions.
  */
 final class VoterWatch {
 

@@ -11,7 +11,8 @@ import scala.collection.immutable.SortedSet;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * The members that decide which side of a partition lives: those with a role, or all while too few have it.
+ * Selects the members that decide which side of a network split survives: those with a given role, or all members while too few have
+ * it.
  *
  * @param least number of members with the role from which on only they vote
  * @param strategies creates one of Akka's strategies, without members, for members with a role or for all

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a process of a pool, as SIGTERM would, when the process that started it says so. If that parent dies instead, this one goes on
- * for as long as another controller lists it, so that a fail-over interrupts no work.
+ * Stops a JVM of a {@code processes} pool gracefully, as SIGTERM would, when the process that started it says so. If that parent dies
+ * instead, this one goes on for as long as another controller lists it, so that a fail-over interrupts no work.
  */
 final class ParentWatch {
 

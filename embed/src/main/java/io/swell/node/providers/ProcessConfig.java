@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a process of a pool is told when it starts. It is sent to its standard input, since a configuration may have passwords.
+ * The configuration that a JVM of a {@code processes} pool receives when it starts. It is sent to its standard input, since a
+ * configuration may have passwords.
  *
  * @param system name of the actor system
  * @param mainClass empty for a node that runs only configured handlers

@@ -20,7 +20,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** HTTP for callers, which the artifact {@code swell-http} implements. It ends with its actor system. */
+/** The interface to a node's HTTP port for callers, which the artifact {@code swell-http} implements. It ends with its actor system. */
 public interface HttpEndpoint {
 
     /**

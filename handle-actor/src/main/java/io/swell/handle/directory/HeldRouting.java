@@ -4,7 +4,7 @@ import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.Term;
 
 /**
- * The last routing update that the process has applied, of the highest known term.
+ * Identifies the latest update of replica addresses that this process has applied, so that it can ignore older updates.
  *
  * @param version 0 if it has none of that term yet; then it needs a complete update
  */

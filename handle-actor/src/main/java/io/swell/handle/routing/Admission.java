@@ -3,7 +3,10 @@ package io.swell.handle.routing;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 
-/** Decides whether a new call may wait. If there is no room, it takes the place of calls of a lower rank or is refused. */
+/**
+ * Decides whether a new call may join the queue, or is rejected. If there is no room, it takes the place of calls of a lower rank or
+ * is refused.
+ */
 final class Admission {
 
     private static final String DISPLACED = "the queue is full, and a more important request took its place";

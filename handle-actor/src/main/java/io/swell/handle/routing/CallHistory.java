@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What one process has learned from its recent calls to a deployment. Shared by its handles, on several threads. */
+/**
+ * Statistics of one process's recent calls to a deployment, for retries, hedging and avoiding bad replicas. Shared by its handles, on
+ * several threads.
+ */
 public final class CallHistory {
 
     /** How an attempt ended at its replica. */

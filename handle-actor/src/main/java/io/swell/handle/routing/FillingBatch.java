@@ -4,8 +4,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replica at which this process has begun a batch. Further requests follow until the batch is full or has probably begun to run.
- * Spread evenly, they would leave every replica with a small batch. Shared by the handles of a deployment, on several threads.
+ * Remembers the replica whose batch is filling, so that this process sends its next requests there too. Further requests follow until
+ * the batch is full or has probably begun to run. Spread evenly, they would leave every replica with a small batch. Shared by the
+ * handles of a deployment, on several threads.
  */
 final class FillingBatch {
 

@@ -3,8 +3,8 @@ package io.swell.handle.routing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiting attempts by rank, and within a rank in order of their calls' arrival. Attempts are linked directly: removal from the
- * middle takes constant time, and an empty list needs no memory.
+ * A priority queue of waiting attempts: by rank, and within a rank in order of their calls' arrival. Attempts are linked directly:
+ * removal from the middle takes constant time, and an empty list needs no memory.
  */
 final class Lanes {
 

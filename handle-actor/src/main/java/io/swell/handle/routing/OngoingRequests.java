@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the fate of an attempt means for its call: an answer, a retry, or nothing. Each caller is answered exactly once.
+ * Decides what happens to a call when one of its attempts ends: the caller is answered, the call is retried, or it waits for another
+ * attempt. Each caller is answered exactly once.
  *
  * <p>A timeout or a cancellation ends the caller's waiting, not the replica's work: an orphaned attempt keeps its slot and counts
  * as running until its replica answers, ends or does not have it. Java cannot force user code to stop, so counting it as

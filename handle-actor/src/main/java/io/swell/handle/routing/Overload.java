@@ -3,8 +3,8 @@ package io.swell.handle.routing;
 import io.swell.handle.statistics.ResponseTimes;
 
 /**
- * Detects that calls reach their replicas too late to be answered. In order of arrival, an overload would then last for ever:
- * each slot goes to a call whose caller leaves before the answer, and tries again.
+ * Detects an overload in which calls wait so long that they time out at their replicas. In order of arrival, an overload would then
+ * last for ever: each slot goes to a call whose caller leaves before the answer, and tries again.
  *
  * <p>The only evidence is a call that waited, began with less time than answers take, and timed out. A long queue is none. So
  * nothing changes for a load that is answered in time. Shared by the handles of a process; thread-safe.

@@ -10,7 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The load of one replica, as one process knows it. All handles of the process share it, on several threads.
+ * Counts the requests that this process has sent to one replica and that still use its slots. All handles of the process share it, on
+ * several threads.
  *
  * <p>Slots are reserved before a request is sent, and released exactly once when it has ended. A replica may still be
  * full with requests of other processes; it then refuses the request, and this process {@linkplain ReplicaPause pauses}.

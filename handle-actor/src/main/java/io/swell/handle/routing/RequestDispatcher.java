@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the attempts of a handle are sent: while it is first in the {@link WaitingLine} of its process, and the {@link
- * ReplicaPicker} finds a slot.
+ * Sends a handle's waiting attempts to replicas, while the handle is first in the {@link WaitingLine} of its process and the
+ * {@link ReplicaPicker} finds a slot.
  */
 public final class RequestDispatcher {
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of handles of one process that wait for a slot of one deployment. Shared by handles on several threads.
+ * Makes the handles of one process take turns for the free slots of a deployment. Shared by handles on several threads.
  *
  * <p>Handles are ordered by their next attempts: by {@linkplain Attempt#level level}, then by arrival. So the calls of all
  * handles are served as if they were in one queue. Only the first handle is woken, whenever a slot may be free. It takes one

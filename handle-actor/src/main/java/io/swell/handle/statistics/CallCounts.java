@@ -2,7 +2,7 @@ package io.swell.handle.statistics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How the calls to some replicas have ended. All handles of the process count in it, on several threads. */
+/** Counts how the calls to a group of replicas have ended. All handles of the process count in it, on several threads. */
 public final class CallCounts {
 
     private final LongAdder ended = new LongAdder();

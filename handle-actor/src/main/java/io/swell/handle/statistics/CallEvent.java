@@ -1,6 +1,9 @@
 package io.swell.handle.statistics;
 
-/** Something that a handle did to protect a call or its deployment, the failure of a stream, or a replica's look-up of a key. Counted for metrics and the page. */
+/**
+ * The kinds of event that metrics and the live page count besides calls, such as retries, refusals, failed streams and cache look-ups.
+ * Counted for metrics and the page.
+ */
 public enum CallEvent {
     RETRY_REPLICA_LOST("retries", "replica_lost"),
     RETRY_UNREACHABLE("retries", "unreachable"),

@@ -1,9 +1,6 @@
 package io.swell.handle.statistics;
 
-/**
- * Decides which calls of this process go to replicas whose configuration is tried: at most their share of all calls,
- * plus one. Shared by all handles of the process.
- */
+/** Decides which calls of this process go to a canary: at most its share of all calls, plus one. Shared by all handles of the process. */
 public final class CallShare {
 
     /** Most calls that these replicas can catch up on after they were full. */

@@ -3,7 +3,7 @@ package io.swell.handle.statistics;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** How the latest attempts of this process at one replica have ended, and whether it is avoided for that. Thread-safe. */
+/** Tracks the recent failures and slow responses of one replica, and whether this process avoids it for them. Thread-safe. */
 public final class ReplicaScore {
 
     /** Attempts in the present period of {@link Outliers}, and how many of them failed or were slow. */

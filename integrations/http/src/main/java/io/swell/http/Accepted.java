@@ -7,7 +7,7 @@ import io.swell.value.Blob;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a client accepts by the header {@code Accept} or {@code Accept-Encoding} (RFC 9110, 12.4 and 12.5). */
+/** Parses the headers {@code Accept} and {@code Accept-Encoding} (RFC 9110, 12.4 and 12.5). */
 final class Accepted {
 
     static final String JSON = "application/json";

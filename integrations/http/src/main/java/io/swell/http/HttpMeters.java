@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What only this port knows. Its calls are counted like those of any handle. */
+/**
+ * The metrics of the HTTP port itself, such as responses by status and open connections. Its calls are counted like those of any
+ * handle.
+ */
 final class HttpMeters {
 
     /** Counted if the client has gone before its response, as in nginx. */

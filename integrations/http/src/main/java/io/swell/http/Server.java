@@ -32,7 +32,7 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The port for callers, with threads of its own. */
+/** The HTTP server for callers, built on Netty, with threads of its own. */
 @SuppressWarnings("FutureReturnValueIgnored") // Netty returns a future from every operation
 final class Server implements HttpEndpoint {
 

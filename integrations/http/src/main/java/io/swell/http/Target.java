@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a path calls.
+ * The deployment and method that a request's path names.
  *
  * @param method empty for a handler, or for the only method of a service
  */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 
-/** How an assignor deals out partitions, as far as it decides how many members get records. */
+/** Classifies a Kafka partition assignor by how many consumers it gives records to, which limits the useful replicas. */
 enum AssignorKind {
 
     /** Each topic on its own, in runs of neighbouring partitions, from the first member. */

@@ -29,7 +29,7 @@ import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.IsolationLevel;
 
-/** A checked copy of a user's settings for a consumer, and what follows from them. */
+/** The user's settings for a Kafka consumer, validated, with the values that Swell derives from them. */
 final class ConsumerSettings {
 
     private static final int ADMIN_TIMEOUT_MILLIS = 5_000;

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies records that are given up to a topic. It fetches each once more, since the member keeps only what was deserialized. */
+/**
+ * Copies records that have used all their attempts to a dead-letter topic. It fetches each once more, since the member keeps only what
+ * was deserialized.
+ */
 final class DeadLetters implements FetchedRecords.DeadLetterSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions of one member, with their records that are fetched and not done. Only the first of each can run. Thread-safe. */
+/** The records that one consumer has fetched and not finished, by partition. Only the first of each can run. Thread-safe. */
 final class FetchedRecords<K, V> {
 
     /** One failure may be chance. */

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One consumer and its thread. It keeps polling while jobs run, so that a long job does not cost its place in the group. Only a
- * member can commit, so each commit also renews the lease under which records begin. After an unexpected failure it leaves the
- * group: its position may then be ahead of the records that it has passed on.
+ * One Kafka consumer of the group, with the thread that polls it. It keeps polling while jobs run, so that a long job does not cost
+ * its place in the group. Only a member can commit, so each commit also renews the lease under which records begin. After an
+ * unexpected failure it leaves the group: its position may then be ahead of the records that it has passed on.
  */
 final class GroupMember<K, V> implements ConsumerRebalanceListener {
 

@@ -3,7 +3,10 @@ package io.swell.kafka;
 import io.swell.shared.input.ShortText;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
-/** Says in the metadata of a commit why its record does not end. That is how the process that reads the lag learns of it. */
+/**
+ * Writes into the metadata of a Kafka commit why a partition's next record keeps failing or hangs. That is how the process that reads
+ * the lag learns of it.
+ */
 final class StuckNote {
 
     private static final String PREFIX = "swell-stuck/1 ";

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells the pods that a Deployment's rollout has added from those that Swell has ordered, and finds the count that yields more of
- * the latter. Without a rollout, every pod is ordered and the count is their number.
+ * Separates the pods that a Kubernetes rollout has added from those that Swell has requested, and computes the replica count that
+ * gives Swell more pods. Without a rollout, every pod is ordered and the count is their number.
  *
  * <p>If the new template does not work, as with an image that does not exist, none of its pods counts. Kubernetes shares a higher
  * count among the ReplicaSets by their sizes ({@code GetReplicaSetProportion} in its controller), so one more may go to the broken one.

@@ -16,7 +16,10 @@ import org.postgresql.core.TransactionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection of the program's pool. It goes back with the settings that it came with, since not every pool resets them. */
+/**
+ * A JDBC connection that is borrowed from the program's pool. It goes back with the settings that it came with, since not every pool
+ * resets them.
+ */
 final class Borrowed implements AutoCloseable {
 
     /** Reads the current row. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the catalog says about a table of jobs, and the parts of statements that depend on it.
+ * The structure of a job table as PostgreSQL's catalog describes it, and the SQL fragments that depend on it.
  *
  * @param name quoted
  * @param oid the first key of the table's advisory locks

@@ -8,8 +8,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Jobs that are taken before a slot is free for them, while jobs are so short that a take for each would cost more than the job.
- * Their leases are not renewed: they begin soon or go back. Thread-safe.
+ * Prefetches jobs while they are so short that a query for each would take longer than the job. Their leases are not renewed: they
+ * begin soon or go back. Thread-safe.
  */
 final class Lookahead {
 

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of one consumer. A lease is the row's {@code run_at}, and belongs to the attempt that the row counts.
+ * Renews the leases on the rows that one replica works on. A lease is the row's {@code run_at}, and belongs to the attempt that the
+ * row counts.
  *
  * <p>A row that its job has locked cannot be renewed, and its lease may have ended by the time the job commits. An advisory lock
  * stands in until the next renewal. Other consumers respect that lock while its session has been active within a lease, so it ends

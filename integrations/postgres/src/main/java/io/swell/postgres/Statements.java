@@ -6,8 +6,8 @@ import io.swell.postgres.Borrowed.Transaction;
 import java.sql.SQLException;
 
 /**
- * The statements that change jobs, for a table that has passed its check. Those for a leased row do not say {@code done_at IS NULL}:
- * with old statistics the planner would read the whole index of waiting rows.
+ * The SQL statements that take, acknowledge and release jobs. Those for a leased row do not say {@code done_at IS NULL}: with old
+ * statistics the planner would read the whole index of waiting rows.
  */
 record Statements(JobTable table, Transaction take, Transaction done, String fail, String release) {
 

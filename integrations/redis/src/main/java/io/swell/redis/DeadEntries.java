@@ -11,7 +11,10 @@ import java.util.Map;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XAddParams;
 
-/** The stream of a group's dead entries. Each has the bytes of the original, its id and the reason. */
+/**
+ * The Redis stream to which jobs are copied when they have used all attempts. Each has the bytes of the original, its id and the
+ * reason.
+ */
 @SuppressWarnings("ArrayAsKeyOfSetOrMap") // Jedis takes fields so, and a name may occur twice
 record DeadEntries(Group group) {
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** A consumer group of a stream, and a link to its server. */
+/** A consumer group of a Redis stream, with the connection to its server. */
 record Group(Link link, String stream, String name) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Group.class);

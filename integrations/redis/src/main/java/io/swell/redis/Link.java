@@ -16,8 +16,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A way to the server. For a {@link JedisPooled} it is a connection with the pool's settings but outside the pool, so that jobs
- * cannot take it and a blocking read takes none from them. Other clients do not offer that, and are used as they are.
+ * The connection through which a queue talks to Redis. For a {@link JedisPooled} it is a connection with the pool's settings but
+ * outside the pool, so that jobs cannot take it and a blocking read takes none from them. Other clients do not offer that, and are
+ * used as they are.
  */
 final class Link implements AutoCloseable {
 

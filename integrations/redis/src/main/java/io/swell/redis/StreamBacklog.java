@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.StreamEntryID;
 
-/** Counts the entries that a group has not read or may run again, and its dead ones. No entry leaves the server for that. */
+/** Counts the waiting and the dead jobs of a Redis consumer group. No entry leaves the server for that. */
 final class StreamBacklog {
 
     private final Group group;

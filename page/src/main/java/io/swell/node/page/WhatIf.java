@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Replays the last hour of deployments: one comparison and one search at a time, since each takes a processor. */
+/** Runs the simulations behind the page's What if and Suggest: one comparison and one search at a time, since each needs a CPU. */
 final class WhatIf {
 
     /** In characters; a key with thousands of parts could exceed the stack. */

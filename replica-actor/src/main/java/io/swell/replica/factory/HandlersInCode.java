@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the handlers that a factory may create, without running it: those that the code of its class refers to. A process that
- * registers {@code replica -> new Items()} and runs no replica would otherwise never learn the types that {@code Items} declares.
+ * Finds the handler classes that a registered factory may create, by reading the factory's byte code instead of running it. A process
+ * that registers {@code replica -> new Items()} and runs no replica would otherwise never learn the types that {@code Items} declares.
  */
 final class HandlersInCode {
 

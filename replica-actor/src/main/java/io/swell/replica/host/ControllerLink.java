@@ -5,7 +5,7 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
 import java.util.Optional;
 
-/** The controller of a host. */
+/** Tracks which controller a replica host obeys and reports to. */
 final class ControllerLink {
 
     private Term highest = Term.NONE;

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The progress of a host that leaves the cluster. */
+/** Tracks how far a stopping node has come with handing over its replicas. */
 final class Departure {
 
     /** Report intervals after which a controller that does not answer is no longer waited for. */

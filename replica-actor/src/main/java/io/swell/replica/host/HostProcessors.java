@@ -19,7 +19,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the gauges of a host, and gives its replicas the limits that the {@link ProcessorGuard} decides. One thread only. */
+/**
+ * Measures a node's CPU use, and applies the concurrency limits that the {@link ProcessorGuard} decides to its replicas. One thread
+ * only.
+ */
 final class HostProcessors {
 
     static final Duration INTERVAL = Duration.ofSeconds(1);

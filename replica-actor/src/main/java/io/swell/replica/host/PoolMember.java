@@ -3,7 +3,10 @@ package io.swell.replica.host;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.protocol.hosts.HostNode;
 
-/** The part of a host that concerns its node pool: whether it is sealed, and how much work its end would cut off. */
+/**
+ * Tracks a node's state in its pool: whether it has promised to stay empty (is sealed), and how much work its termination would cut
+ * off.
+ */
 final class PoolMember {
 
     private final ReplicaHostSettings settings;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The replicas of a host, and those that must never be started again. */
+/** The replicas that run on a host, and the ids of stopped replicas, which a repeated command must not start again. */
 final class ReplicaInventory {
 
     /** How many stopped replicas are remembered; far more than orders can be late. */

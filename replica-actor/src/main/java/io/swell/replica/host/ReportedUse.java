@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when the controller should learn a host's use: at once if that changes a diagnosis, and otherwise seldom, since
- * the message is larger than a load report.
+ * Decides when a host reports its CPU and memory use: immediately if that changes a diagnosis, and otherwise seldom, since the message
+ * is larger than a load report.
  */
 final class ReportedUse {
 

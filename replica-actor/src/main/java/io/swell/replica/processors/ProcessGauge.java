@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.OptionalDouble;
 
 /**
- * Measures this process. It takes differences of processor time, since the loads of {@code OperatingSystemMXBean} are
- * wrong in containers with some versions of Java (JDK-8265836, JDK-8269851).
+ * Measures the CPU and memory use of this process. It takes differences of processor time, since the loads of
+ * {@code OperatingSystemMXBean} are wrong in containers with some versions of Java (JDK-8265836, JDK-8269851).
  */
 public final class ProcessGauge {
 

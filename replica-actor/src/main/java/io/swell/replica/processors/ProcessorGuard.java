@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * Keeps the number of threads that wait for a processor small. With a hundred of them, every garbage collection waits for
- * each, heartbeats come late, and all deployments of the node suffer, while no more work gets done.
+ * Limits the concurrency of deployments while the CPU is saturated, so that few threads wait for a processor. With a hundred of them,
+ * every garbage collection waits for each, heartbeats come late, and all deployments of the node suffer, while no more work gets done.
  *
  * <p>When too many wait, deployments that use more than they declare get a limit on their requests at once. Each reading
  * moves the limit so that a few threads per processor stay runnable, which keeps the processors busy. Requests that

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Finds out whether a handler limits its replica by blocking the replica's thread: one call after the other blocked it,
- * for {@link #ENOUGH} in total, and requests waited in the mailbox all the time. A few calls that are slow because of
- * class loading, garbage collection or a busy machine do not count.
+ * Detects a handler that blocks its replica's thread, so that the user can be warned. Finds out whether a handler limits its replica
+ * by blocking the replica's thread: one call after the other blocked it, for {@link #ENOUGH} in total, and requests waited in the
+ * mailbox all the time. A few calls that are slow because of class loading, garbage collection or a busy machine do not count.
  *
  * <p>To see whether requests wait, the replica sends itself a marker after each long call. If no request arrived before
  * the marker, none waited. Short calls cost one comparison. One thread only.

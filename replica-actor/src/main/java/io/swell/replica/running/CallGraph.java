@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which deployments call which, as far as the replicas of this process have seen. A chain alone does not show every cycle: A
- * may call B for some requests, and B may call A for others. Thread-safe.
+ * Records which deployments call which, as far as this process has seen, to detect cycles that could deadlock. A chain alone does not
+ * show every cycle: A may call B for some requests, and B may call A for others. Thread-safe.
  */
 final class CallGraph implements Extension {
 

@@ -4,8 +4,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that runs a replica's user code, if any. While it blocks, the replica receives no orders, and its host can
- * only interrupt it.
+ * Remembers which thread is running a replica's user code, so that it can be interrupted. While it blocks, the replica receives no
+ * orders, and its host can only interrupt it.
  */
 public final class CallingThread {
 

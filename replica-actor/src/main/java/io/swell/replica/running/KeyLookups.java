@@ -6,7 +6,7 @@ import akka.actor.typed.ExtensionId;
 import io.swell.shared.id.DeploymentId;
 import java.util.function.BiConsumer;
 
-/** Tells the node whether its replicas found their keys loaded. */
+/** Passes the hits and misses of {@code KeyedCache}s to the node's metrics. */
 public final class KeyLookups implements Extension {
 
     private static final ExtensionId<KeyLookups> ID = new ExtensionId<>() {

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what would go wrong if a replica's callers were in another process, while they are in its own. A few calls of each method
- * are copied as for another process; the method and its caller still get the objects themselves. So are a few elements of
- * its streams. Used by the replica's thread.
+ * Detects arguments and results that work within one JVM but could not be sent to another node. A few calls of each method are copied
+ * as for another process; the method and its caller still get the objects themselves. So are a few elements of its streams. Used by
+ * the replica's thread.
  */
 final class LocalChecks {
 

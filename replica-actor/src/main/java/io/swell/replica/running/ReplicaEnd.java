@@ -13,7 +13,7 @@ import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import java.time.Duration;
 
-/** The last phase of a {@link ReplicaActor}: it waits for the end of the start, stops the handler, and ends; at most until its timeout. */
+/** Shuts a {@link ReplicaActor} down within its timeout: waits until the start has finished, and then stops the handler. */
 final class ReplicaEnd {
 
     private enum TimeIsOver implements ReplicaCommand.Local {

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** The work of a replica that is called: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
+/** Serves the calls of one replica: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
 final class ServedCalls implements Work {
 
     enum Signal implements ReplicaCommand.Local {

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The context of a replica's user code. */
+/** The {@link ReplicaContext} that a replica gives to its user code. */
 record SpawningContext(
         ReplicaId replica,
         AtomicReference<Config> latestConfig,

@@ -17,7 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A request or a job that has a slot. The calls that user code makes for it share its id, trace, deadline and cancellation. */
+/**
+ * The {@link RequestContext} of a running request or job. The calls that user code makes for it share its id, trace, deadline and
+ * cancellation.
+ */
 public abstract class WorkContext extends ParentRequest implements RequestContext {
 
     /** Longest remaining time, so that sums do not overflow. */

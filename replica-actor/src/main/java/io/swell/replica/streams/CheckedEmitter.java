@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes a writer's elements on, one at a time. It remembers a failed {@link #emit}: a library may swallow what its callback throws,
- * and the stream would then look whole.
+ * The {@link Emitter} that user code writes a stream to; it passes the elements on one at a time. It remembers a failed {@link #emit}:
+ * a library may swallow what its callback throws, and the stream would then look whole.
  */
 final class CheckedEmitter<T> implements Emitter<T> {
 

@@ -18,8 +18,8 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a publisher on a thread that waits for each element. A stream keeps a slot of its replica, so one that its reader has
- * forgotten to close is cancelled when it is garbage collected.
+ * Turns a publisher into a blocking iteration, whose thread waits for each element. A stream keeps a slot of its replica, so one that
+ * its reader has forgotten to close is cancelled when it is garbage collected.
  */
 public final class StreamLoop<T> extends Spliterators.AbstractSpliterator<T> {
 

@@ -11,7 +11,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes what a writer emits. It has no buffer: the writer waits until its subscriber requests an element. */
+/**
+ * The {@code Flow.Publisher} of a stream that blocking code writes with an {@link Emitter}. It has no buffer: the writer waits until
+ * its subscriber requests an element.
+ */
 public final class WrittenPublisher<T> implements Flow.Publisher<T> {
 
     private final Emitter.Writer<T> writer;

@@ -10,8 +10,8 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements that a writer emits. Read all at once, as a replica does, the writer runs on the reader's thread. Only a reader that
- * takes them one by one needs a second thread.
+ * The source of a Java stream that blocking code writes with an {@link Emitter}. Read all at once, as a replica does, the writer runs
+ * on the reader's thread. Only a reader that takes them one by one needs a second thread.
  */
 public final class WrittenStream<T> extends Spliterators.AbstractSpliterator<T> {
 

@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The stream that a call in JSON has opened, for one subscriber. It keeps its slot until it ends, so it must be read or discarded. */
+/**
+ * The stream that a call from outside the cluster has opened, for one subscriber. It keeps its slot until it ends, so it must be read
+ * or discarded.
+ */
 public final class JsonStream implements OutsideReply {
 
     private final DeploymentHandle<?, ?> handle;

@@ -8,7 +8,10 @@ import org.reactivestreams.FlowAdapters;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The only class that needs Reactor. It is loaded when an interface names one of Reactor's types. */
+/**
+ * Lets the methods of services return Reactor's {@link Mono} and {@link Flux}; the only class that needs Reactor. It is loaded when an
+ * interface names one of Reactor's types.
+ */
 final class ReactorAdapters {
 
     /** An empty {@code Mono} is sent as null. */

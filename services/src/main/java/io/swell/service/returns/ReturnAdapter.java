@@ -16,8 +16,8 @@ import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Publisher;
 
 /**
- * All that depends on a method's return type, chosen once for each method. Messages do not show the type, so a caller and a replica
- * may declare different ones for the same value or stream.
+ * Converts between a method's return type, such as a value, a future or a stream, and the form in which Swell sends results. Messages
+ * do not show the type, so a caller and a replica may declare different ones for the same value or stream.
  *
  * @param mayBeEmpty whether the type itself allows for no value
  */

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which exceptions of one method are answers: those that are {@link Expected}, and those of the application that it declares.
- * An exception of Java or of a library is declared because the compiler demands it. It means that something is broken, so it must be
- * logged and counted, or a version that fails every call would pass its canary. Immutable.
+ * Decides which exceptions of one method are normal results (answers) rather than failures: those that are {@link Expected}, and those
+ * of the application that it declares. An exception of Java or of a library is declared because the compiler demands it. It means that
+ * something is broken, so it must be logged and counted, or a version that fails every call would pass its canary. Immutable.
  */
 public final class ExceptionRules {
 

@@ -16,7 +16,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments and the answers of one method, for calls in JSON. Thread-safe. */
+/** Converts the arguments, results and exceptions of one method from and to JSON. Thread-safe. */
 final class MethodJson {
 
     private final MethodFormat format;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes what {@link MethodJson} reads and writes. */
+/** Builds the JSON schemas of a service's methods, for the OpenAPI document. */
 public final class ServiceSchemas {
 
     private final PayloadJson json;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** For arrays of objects. */
+/** Serializes arrays of objects. */
 record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
 
     @Override

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** For the JDK's collections and maps: an array of the setting, if the class has one, and the elements or each key and value. */
+/**
+ * Serializes the JDK's collections and maps, as an array of their {@link CollectionSetting}, if the class has one, and the elements or
+ * each key and value.
+ */
 final class CollectionCodec implements Codec {
 
     /** What was read. The elements of a collection are its keys. */

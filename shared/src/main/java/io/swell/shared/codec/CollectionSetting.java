@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** What a collection of the JDK has beside its elements, and gets in its constructor. Some have no getter for it. */
+/** The constructor argument that a JDK collection needs besides its elements, such as a comparator. Some have no getter for it. */
 enum CollectionSetting {
     NONE(Object.class),
     /** Null for the natural order. */

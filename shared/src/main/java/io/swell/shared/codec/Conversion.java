@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the objects of a class as objects of another, their form. */
+/** Sends objects of a class that cannot be serialized directly, by converting them to and from another class, called their form. */
 public record Conversion(
         Class<?> type, Class<?> form, Function<Object, Object> toForm, Function<Object, Object> fromForm) {
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ways to create an object of a class. */
+/** Finds the constructors and other means by which a receiver can create an object of a class. */
 public final class Creators {
 
     /** A constructor or static method, with the place of the field that each of its parameters gets. */

@@ -4,7 +4,10 @@ import java.security.CodeSource;
 import java.util.Collection;
 import java.util.Map;
 
-/** The advice at the end of a refusal. It asks for a change of a class only if that is certainly the application's. */
+/**
+ * Writes the advice with which an error about a value that cannot be sent ends. It asks for a change of a class only if that is
+ * certainly the application's.
+ */
 public final class Cures {
 
     static final String CONVERT = "give it a conversion in a ValueModule";

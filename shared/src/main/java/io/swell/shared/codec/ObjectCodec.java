@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For classes that are sent as their fields. Getters and setters are not called. Whichever constructor runs, the fields get the
+ * Serializes ordinary classes field by field. Getters and setters are not called. Whichever constructor runs, the fields get the
  * sender's values afterwards.
  */
 final class ObjectCodec implements Codec {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** For records. Only their constructor can set their fields, so the reader verifies that it has not changed a value. */
+/** Serializes records. Only their constructor can set their fields, so the reader verifies that it has not changed a value. */
 final class RecordCodec implements Codec {
 
     private final Class<?> type;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The codecs of the classes that CBOR has items for, and of enums. */
+/** Serializes enums, and the simple values that CBOR supports directly, such as numbers and strings. */
 final class Scalars {
 
     /** One class for all, so that the JIT compiler can inline it where most values pass. */

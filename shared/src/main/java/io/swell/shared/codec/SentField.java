@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a class or a record. Jackson's annotations on it count only if they are a serializer with its deserializer, or if the
- * field could not be sent without them.
+ * One field of a class or record that is serialized. Jackson's annotations on it count only if they are a serializer with its
+ * deserializer, or if the field could not be sent without them.
  */
 final class SentField {
 

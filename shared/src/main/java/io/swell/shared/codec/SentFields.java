@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a class or a record. They are sent with their names, so that two versions of a class may have different ones. */
+/**
+ * The fields of a class or record that are serialized. They are sent with their names, so that two versions of a class may have
+ * different ones.
+ */
 final class SentFields {
 
     /** In place of the value of a field that was not sent. */

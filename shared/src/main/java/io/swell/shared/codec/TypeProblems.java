@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the refusals of all codecs that a declared type leads to, before a value of it exists. */
+/** Finds all reasons why values of a declared type could not be sent, before any value exists. */
 final class TypeProblems {
 
     /** Ends the walk through a generic type that contains a larger form of itself. */

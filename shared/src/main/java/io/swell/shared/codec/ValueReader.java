@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one value that a {@link ValueWriter} wrote. */
+/** Deserializes one value that a {@link ValueWriter} wrote. */
 final class ValueReader {
 
     /** Fills a set or a map, whose keys may not have had their hash codes yet when they were read. */

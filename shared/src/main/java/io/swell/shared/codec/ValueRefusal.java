@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Why a part of a value cannot be written or read. Each codec that it passes adds its step to the path of that part. */
+/**
+ * Thrown when a part of a value cannot be serialized or deserialized. Each codec that it passes adds its step to the path of that
+ * part.
+ */
 public final class ValueRefusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value. Objects that are sent by their fields get a number, and only that is written when one occurs again. So shared
- * objects stay shared, and cycles arrive, if the reader can create each of their members before it has the member's parts.
+ * Serializes one value for another process. Objects that are sent by their fields get a number, and only that is written when one
+ * occurs again. So shared objects stay shared, and cycles arrive, if the reader can create each of their members before it has the
+ * member's parts.
  */
 final class ValueWriter {
 

@@ -3,7 +3,7 @@ package io.swell.shared.config;
 import io.swell.shared.config.hocon.ValueType;
 import java.util.Locale;
 
-/** How the look-back window becomes one number. */
+/** Whether a policy uses the mean, maximum or minimum of the load in the look-back period. */
 public enum AggregationFunction {
     /** Time-weighted and exact. */
     MEAN,

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The batches that a replica's {@code Batcher} forms.
+ * The size and waiting time of the batches that a replica's {@code Batcher} forms.
  *
  * @param maxSize most requests in a batch; empty for {@code max-ongoing-requests}, and then callers do not fill batches
  * @param maxWait how long a request waits for others

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster that nodes form.
+ * The settings under {@code swell.cluster}.
  *
  * @param size most nodes, including those of callers
  * @param joinsItself whether a node that has no others to join forms a cluster of its own

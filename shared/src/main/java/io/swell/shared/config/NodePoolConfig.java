@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Nodes of one size that Swell adds and removes.
+ * The settings of a node pool: nodes of one size that Swell adds and removes.
  *
  * @param provider a name under {@code swell.node-providers}, or a class
  * @param providerConfig the pool's section with the provider's name, or {@code provider-config} for a class; over its defaults

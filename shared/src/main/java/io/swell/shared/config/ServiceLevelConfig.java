@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The promised waiting time of requests.
+ * The goal for the waiting time of requests: the settings under {@code slo}.
  *
  * @param longestWait ({@code wait}) requests that wait longer count as late; empty if none are counted
  * @param violations share of requests that may be late, above 0 and below 1

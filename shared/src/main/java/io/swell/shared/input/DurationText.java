@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Durations as users write them. */
+/** Formats durations as users write them. */
 public final class DurationText {
 
     private static final Map<String, Duration> UNITS = new LinkedHashMap<>();

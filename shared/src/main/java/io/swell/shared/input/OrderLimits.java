@@ -2,7 +2,7 @@ package io.swell.shared.input;
 
 import java.time.Duration;
 
-/** Limits for operators' commands. */
+/** The largest values that operators' commands accept. */
 public final class OrderLimits {
 
     public static final int MOST_REPLICAS = 100_000;

@@ -1,6 +1,6 @@
 package io.swell.shared.input;
 
-/** Text from outside, which may be of any length. */
+/** Shortens text from outside, which may be of any length, for messages. */
 public final class ShortText {
 
     private ShortText() {}

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The only class that needs Jakarta Bean Validation. An argument is validated even without {@code @Valid}, which is easy to forget. */
+/**
+ * Validates arguments with Jakarta Bean Validation; the only class that needs that library. An argument is validated even without
+ * {@code @Valid}, which is easy to forget.
+ */
 final class JakartaValidation implements ArgumentValidation {
 
     private static final int MOST_PROBLEMS = 20;

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a serializer says that it writes, one level deep. So annotations and the mapper's settings count as they do in calls. */
+/**
+ * The JSON structure that Jackson's serializer reports for a type, one level deep. So annotations and the mapper's settings count as
+ * they do in calls.
+ */
 final class JsonShape extends JsonFormatVisitorWrapper.Base {
 
     enum Kind {

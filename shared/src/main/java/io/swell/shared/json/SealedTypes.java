@@ -17,7 +17,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Treats sealed types as if they had {@code JsonTypeInfo} and {@code JsonSubTypes} with the simple names of their classes. */
+/**
+ * Gives sealed types a type name in JSON, as if they had {@link JsonTypeInfo} and {@code JsonSubTypes} with the simple names of their
+ * classes.
+ */
 final class SealedTypes extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What became of a change of a deployment's configuration.
+ * The controller's answer to a change of a deployment's configuration.
  *
  * @param version of the configuration there is now; 0 if no operator ever applied one
  * @param differences what has changed, or would change; for an outdated change, what others have changed meanwhile

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What replica hosts offer and what is in use of it, as many hosts as fit a message.
+ * The controller's list of replica hosts with their offered and used resources, as many as fit into a message.
  *
  * @param hosts in order of address
  * @param last whether there are no others; if there are, ask again for those after the last one

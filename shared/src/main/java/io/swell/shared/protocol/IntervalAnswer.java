@@ -3,7 +3,7 @@ package io.swell.shared.protocol;
 import java.time.Duration;
 
 /**
- * What became of another interval between load reports.
+ * The controller's answer to a change of the interval between load reports.
  *
  * @param before the interval until then
  * @param objection why it stays; empty if it does not

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 
 /**
- * Requests of a deployment as the callers in one process saw them: those that stand out, and how long all of them waited.
+ * The slowest and the failed requests of a deployment that callers in one process saw, and how long all requests waited.
  *
  * @param slowest that were answered, slowest first
  * @param failed latest first

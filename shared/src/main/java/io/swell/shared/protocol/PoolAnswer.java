@@ -4,7 +4,7 @@ import io.swell.shared.config.DeploymentText.Difference;
 import java.util.List;
 
 /**
- * What became of a change of a pool's settings, or of an order for its nodes.
+ * The controller's answer to a change of a pool's settings, a roll or a drain.
  *
  * @param objection why it was not done; empty if it was
  * @param revision of the settings that the pool has now; 0 if they come from the file, and for an order

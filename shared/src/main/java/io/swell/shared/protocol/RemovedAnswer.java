@@ -3,5 +3,5 @@ package io.swell.shared.protocol;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 
-/** The deployments of a {@link ControllerCommand.FindRemoved} that do not exist. */
+/** The controller's answer to {@link ControllerCommand.FindRemoved}: those of the named deployments that do not exist. */
 public record RemovedAnswer(List<DeploymentId> deployments) implements WireMessage {}

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Messages between a node and its seed nodes that are not members of the same cluster, and between members about their cluster.
+ * The messages with which nodes find out whether a cluster is running, and whether they are in the same one.
  *
  * <p>{@code founded} is the time at which the cluster was formed, in milliseconds since 1970: 0 from nodes of version 0.1,
  * which do not send it, and -1 if it is not known yet. {@code standing} is empty from nodes up to version 0.3.

@@ -1,8 +1,8 @@
 package io.swell.shared.protocol;
 
 /**
- * Identifies a controller. Each new one takes a higher term than all before; receivers refuse lower ones, because a
- * frozen controller may wake and send orders before it learns that it was replaced.
+ * A number that identifies one controller and rises with each fail-over. Each new one takes a higher term than all before; receivers
+ * refuse lower ones, because a frozen controller may wake and send orders before it learns that it was replaced.
  *
  * @param number grows with every controller, written to a majority of the cluster before it is used
  * @param holder uid of the controller's process; differs if two controllers took the same number on two sides of a

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Rules for the texts that travel with a call. They are in every message of it, so they are limited. The maps are immutable. */
+/**
+ * Validates baggage: the key-value texts, such as a tenant, that travel with a call. They are in every message of it, so they are
+ * limited. The maps are immutable.
+ */
 public final class Baggage {
 
     /** The limits that W3C Baggage asks every system to support. */

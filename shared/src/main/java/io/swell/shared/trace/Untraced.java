@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reports nothing, but passes contexts on: their traces may continue in other processes. */
+/** The tracing of a process without OpenTelemetry: it creates no spans, but passes trace contexts on to other processes. */
 final class Untraced implements Tracing {
 
     static final Tracing NOTHING = new Untraced();

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Sends requests, answers and orders again that Artery has dropped. That happens only if other messages of the program fill
- * its queue, since an {@link Outlet} leaves half of it free.
+ * Resends requests, responses and commands that Akka's transport (Artery) has dropped. That happens only if other messages of the
+ * program fill its queue, since an {@link Outlet} leaves half of it free.
  */
 final class DroppedMessages {
 

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * Starts an actor whose {@code ActorRef} does not keep its arguments. A ref keeps its actor's first behavior, and Artery caches refs
- * long after their actors have ended; so subscribers and publishers would stay in memory (Reactive Streams, rule 3.13).
+ * Avoids a memory leak by starting an actor whose {@code ActorRef} does not keep its arguments. A ref keeps its actor's first
+ * behavior, and Artery caches refs long after their actors have ended; so subscribers and publishers would stay in memory (Reactive
+ * Streams, rule 3.13).
  */
 final class Forgetful {
 

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages to one process through one of Artery's outbound queues. Artery drops what such a queue cannot hold, so only as
- * much is put in as has room beside the messages of others, and the rest waits here.
+ * Applies back-pressure to the messages for one other process, in front of one of Artery's outbound queues. Artery drops what such a
+ * queue cannot hold, so only as much is put in as has room beside the messages of others, and the rest waits here.
  *
  * <p>A mark is sent behind each quarter of the limit. The other process answers it, which confirms that everything
  * before it has left the queue.

@@ -37,8 +37,9 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to replicas, answers to handles, and orders to replica hosts. Within the process they are sent at once. To
- * other processes only as much is under way as Artery's queues hold beside other messages; the rest waits.
+ * Sends requests to replicas, responses to handles, and commands to replica hosts, without overflowing Akka's queues. Within the
+ * process they are sent at once. To other processes only as much is under way as Artery's queues hold beside other messages; the rest
+ * waits.
  *
  * <p>Large messages go to a special actor of each process, for which Artery has a separate connection, so that they do not
  * delay other messages. Messages that are too large even for that are refused with a reason: Artery would drop them.

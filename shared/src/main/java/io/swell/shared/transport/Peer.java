@@ -1,6 +1,6 @@
 package io.swell.shared.transport;
 
-/** Another process, and what is under way to it. */
+/** Tracks the messages that are in flight to one other process. */
 public final class Peer {
 
     private final Outlet ordinary;

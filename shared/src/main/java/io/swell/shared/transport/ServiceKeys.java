@@ -4,7 +4,7 @@ import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
 
-/** Names by which parts find each other across JVMs. */
+/** The keys under which Swell's actors find each other across JVMs. */
 public final class ServiceKeys {
 
     /** One per JVM that may run replicas. */

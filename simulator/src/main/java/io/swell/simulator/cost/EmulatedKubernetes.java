@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
 
 /**
- * Plays a load on Kubernetes: a Deployment with a pod for each replica, scaled by {@link PodScaling}, on the nodes of a {@link
- * KarpenterPool}. Nodes, replicas and their bounds are those of Swell's configuration, and a pod on a new node serves as soon as Swell's
- * replica would. One setting holds for all deployments.
+ * Simulates a load on Kubernetes: a Deployment with a pod for each replica, scaled by {@link PodScaling}, on the nodes of a
+ * {@link KarpenterPool}. Nodes, replicas and their bounds are those of Swell's configuration, and a pod on a new node serves as soon
+ * as Swell's replica would. One setting holds for all deployments.
  */
 final class EmulatedKubernetes {
 

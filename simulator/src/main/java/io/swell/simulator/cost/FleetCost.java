@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one way to run a load costs, and how many requests are late with it.
+ * The cost and the late requests of one way to run a load, such as a fixed fleet.
  *
  * @param setting what was chosen, in a few words
  * @param deployments by name

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What one replica takes of a node of its pool: a share of each resource that the pool declares. */
+/** The share of a node's resources that one replica takes, for each resource that the pool declares. */
 public final class NodeShare {
 
     /** Ten times 0.1 fits into 1. */

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one configuration would have done: the median of each figure over several draws.
+ * The simulated cost and late requests of one configuration: the median of each figure over several random draws.
  *
  * @param late share of requests
  * @param waitP99 seconds that 99 % of the requests did not wait longer than

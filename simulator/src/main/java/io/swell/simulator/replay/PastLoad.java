@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Load to replay, and what is known of its circumstances.
+ * Load to replay, with what is known about the replicas that served it.
  *
  * @param draws gives the requests for a seed, with what was not recorded drawn at random
  * @param requests in each draw

@@ -19,8 +19,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Makes load of the history that a controller keeps. Arrivals and service times come from the {@link ReplayHistory}. Where
- * that has none, as with nodes of an older version, they are estimated from the steps of the charts.
+ * Turns the history that a controller keeps into load for a replay. Arrivals and service times come from the {@link ReplayHistory}.
+ * Where that has none, as with nodes of an older version, they are estimated from the steps of the charts.
  */
 public final class RememberedLoad {
 

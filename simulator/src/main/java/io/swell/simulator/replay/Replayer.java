@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays past load of one deployment with other configurations. What was not recorded is drawn at random several times, and
- * every configuration gets the same draws. Only one draw is in memory at a time.
+ * Replays one deployment's past load with other configurations. What was not recorded is drawn at random several times, and every
+ * configuration gets the same draws. Only one draw is in memory at a time.
  *
  * @param process settings of the controller and of load reports
  * @param isUnchanged whether the deployment is known to have had the present configuration all the time

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a replay can be trusted. The measure is how near the present settings, replayed, come to what really happened:
- * the answer about other settings is about as far off.
+ * Rates how reliable the results of a replay are. The measure is how near the present settings, replayed, come to what really
+ * happened: the answer about other settings is about as far off.
  *
  * @param level {@link #GOOD}, {@link #ROUGH} or {@link #NONE}
  * @param sentence for people

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
 
 /**
- * Plays several deployments together on node pools, with the controller's own autoscaler, fleet and node planner. Requests have
+ * Simulates several deployments together on node pools, with the controller's own autoscaler, fleet and node planner. Requests have
  * their exact times; the controller acts ten times a second. A node joins after its pool's {@code start-time}.
  */
 public final class ClusterSimulation {

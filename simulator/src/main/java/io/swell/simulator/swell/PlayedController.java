@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** The pure parts of a controller, connected as in its control loop, with providers that never fail. */
+/** The controller of a simulation: the real controller's pure parts, connected as in its control loop, with providers that never fail. */
 final class PlayedController {
 
     private static final long SECOND_MICROS = 1_000_000;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** A node of a pool in virtual time. Like a replica host, it obeys the fleet and reports its replicas. */
+/** A simulated node of a pool. Like a replica host, it obeys the fleet and reports its replicas. */
 final class PlayedNode {
 
     /** Keeps the numbers of running requests fresh, by which the planner chooses the node to close. */

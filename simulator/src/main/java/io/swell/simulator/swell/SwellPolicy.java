@@ -11,7 +11,7 @@ import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
 
 /**
- * A deployment with one of Swell's policies, as a contender.
+ * One of Swell's policies as an entry in a simulated comparison.
  *
  * @param name for the outcome
  * @param deployment configuration with its policy

@@ -12,8 +12,8 @@ import io.swell.simulator.Witness;
 import java.time.Duration;
 
 /**
- * Runs the controller's autoscaler. It decides when a report arrives, when the number of running replicas changes, and
- * when a decision is due, at the same times as the control loop.
+ * Runs the controller's real autoscaler in a simulation. It decides when a report arrives, when the number of running replicas
+ * changes, and when a decision is due, at the same times as the control loop.
  */
 final class SwellScaler implements Scaler {
 

@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers the controller to read one deployment's backlog. In the process that the controller names, it reads every second, counts
- * the waiting jobs as queued requests, and resizes the scale target if there is one.
+ * Reads the queue length of one worker or scale target, if the controller chooses this process for that. In the process that the
+ * controller names, it reads every second, counts the waiting jobs as queued requests, and resizes the scale target if there is one.
  */
 final class BacklogActor extends AbstractBehavior<BacklogCommand> {
 

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.Queue;
 
 /**
- * Derives arrivals, which a queue does not report: each job that arrived is waiting or has begun. The two numbers are read at
- * different times, so their sum wavers; only a new maximum counts. It is the maximum of the last readings only, since jobs also
- * leave a queue by a purge or a trim.
+ * Estimates how many jobs have arrived, which a queue does not report: each job that arrived is waiting or has begun. The two numbers
+ * are read at different times, so their sum wavers; only a new maximum counts. It is the maximum of the last readings only, since jobs
+ * also leave a queue by a purge or a trim.
  */
 final class JobArrivals {
 

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Group commit: a thread that finds nobody sending sends its item, and then all that others have added meanwhile. */
+/**
+ * Combines the acknowledgements of several threads into one round trip: a thread that finds nobody sending sends its item, and then
+ * all that others have added meanwhile.
+ */
 final class GroupCommit<T> {
 
     private final int size;

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of a replica that takes jobs: fills its slots, one poll at a time. A drain waits for running jobs however long they
- * take. Thread-safe: fields that are neither final nor volatile are used only in {@link SerialSteps}.
+ * Runs the jobs of one worker replica: polls its queue, one poll at a time, whenever slots are free. A drain waits for running jobs
+ * however long they take. Thread-safe: fields that are neither final nor volatile are used only in {@link SerialSteps}.
  */
 public final class Jobs<J> implements Work, QueueListener<J> {
 

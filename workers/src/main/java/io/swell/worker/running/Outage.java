@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells an operation that keeps failing from one that fails now and then. One thread writes at a time, and any may read. */
+/** Distinguishes an operation that keeps failing from one that fails now and then. One thread writes at a time, and any may read. */
 final class Outage {
 
     /** A reconnect or a fail-over of the server that takes less time is not reported. */

@@ -9,7 +9,7 @@ import io.swell.shared.trace.Tracing;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-/** A job that has a slot. */
+/** A job that a replica is running. */
 final class RunningJob<J> extends WorkContext {
 
     private final J job;

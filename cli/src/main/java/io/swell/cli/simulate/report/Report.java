@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A simulation and its results.
+ * Everything that {@code swell simulate} prints or writes: the conditions of a simulation and its results.
  *
  * @param files the trace's
  * @param outcomes of all contenders with their default set-points, in order

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Sizes one deployment for a promise: at most a stated share of requests waits longer than a stated time. Five candidates
- * are simulated with the real load, and the cheapest one that would have kept the promise is followed.
+ * Computes how many replicas a deployment needs so that at most a stated share of requests waits longer than a stated time. Five
+ * candidates are simulated with the real load, and the cheapest one that would have kept the promise is followed.
  *
  * <pre>
  * slots of a candidate     L + h σ                      L: highest forecast of two minutes, h: 0, 1, 2;

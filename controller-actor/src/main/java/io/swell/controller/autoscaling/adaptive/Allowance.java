@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Locale;
 
 /**
- * Counts the requests that really were late against those that may be. The promise is judged over about a day. The last three hours are
- * counted too, so that a calm day does not hide that the load has changed.
+ * Compares the share of requests that really were late with the share that {@code slo.violations} allows. The promise is judged over
+ * about a day. The last three hours are counted too, so that a calm day does not hide that the load has changed.
  */
 final class Allowance {
 

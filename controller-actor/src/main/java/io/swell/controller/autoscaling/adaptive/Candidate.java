@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * One way to size, simulated with the real load: its replicas with their cold starts, its backlog, its late requests, its
- * cost. A slot serves once it was wanted for a whole cold start, since lowering a target withdraws starting replicas first.
+ * One sizing rule that the adaptive policy might follow, simulated with the real load to learn its cost and its late requests. A slot
+ * serves once it was wanted for a whole cold start, since lowering a target withdraws starting replicas first.
  *
  * <pre>
  * x = d + e                     in service or waiting: the demand and this candidate's own backlog

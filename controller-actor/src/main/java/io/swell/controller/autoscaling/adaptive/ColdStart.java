@@ -1,8 +1,8 @@
 package io.swell.controller.autoscaling.adaptive;
 
 /**
- * Measures how long a replica takes from its order until it serves. Only the first of a group is measured: the later ones
- * cannot be told apart. Where a pool adds nodes, the start of a node is added to it.
+ * Measures how long a replica takes from the decision to start it until it serves. Only the first of a group is measured: the later
+ * ones cannot be told apart. Where a pool adds nodes, the start of a node is added to it.
  */
 final class ColdStart {
 

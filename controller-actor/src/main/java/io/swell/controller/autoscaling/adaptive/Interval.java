@@ -1,8 +1,8 @@
 package io.swell.controller.autoscaling.adaptive;
 
 /**
- * What a deployment did since the previous evaluation, and its state at the end. A value that is negative or not finite
- * counts as 0: it comes from a counter that was reset.
+ * The measurements of a deployment between two evaluations of the adaptive policy. A value that is negative or not finite counts as 0:
+ * it comes from a counter that was reset.
  *
  * @param seconds length of the interval, more than 0
  * @param waiting requests that waited, on average

@@ -2,7 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 import java.nio.ByteBuffer;
 
-/** The largest value of a sliding period, which is remembered in six parts. */
+/** Tracks the largest value within a sliding period, which it stores as six parts. */
 final class Peak {
 
     private static final int PARTS = 6;

@@ -2,7 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 import io.swell.controller.autoscaling.WholeReplicas;
 
-/** Turns requests into replicas, for all candidates and for the real target alike. */
+/** Converts a number of concurrent requests into replicas, in the same way for simulated candidates and for the real target. */
 final class Sizing {
 
     /** Draining a backlog faster would take many replicas for a short time. 5 s and 20 s do as well. */

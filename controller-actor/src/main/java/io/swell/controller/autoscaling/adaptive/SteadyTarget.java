@@ -1,8 +1,8 @@
 package io.swell.controller.autoscaling.adaptive;
 
 /**
- * A number of replicas without flutter. It rises at once. It falls if the last rise was five minutes ago, or if the last
- * reversal was ten minutes ago: a first sudden burst is released soon, a second one is kept.
+ * Smooths the number of replicas, so that it does not flap up and down. It rises at once. It falls if the last rise was five minutes
+ * ago, or if the last reversal was ten minutes ago: a first sudden burst is released soon, a second one is kept.
  */
 final class SteadyTarget {
 

@@ -4,7 +4,7 @@ import io.swell.shared.protocol.ControllerCommand.Calls;
 import java.util.Locale;
 
 /**
- * Whether a new configuration fails more often than the present one, beyond what chance explains (Fisher's exact test).
+ * Decides whether a canary fails more often than the present configuration, beyond what chance explains (Fisher's exact test).
  *
  * @param state whether the trial continues, or how it ended
  * @param why in a sentence

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says what an operator's change would do, or why it is refused. It changes nothing itself. */
+/** Validates an operator's change of a deployment, and works out what it would do. It changes nothing itself. */
 public final class ChangeJudge {
 
     /** Shortest interval between reports; shorter ones cost more than they are worth. */

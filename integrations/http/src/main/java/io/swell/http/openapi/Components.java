@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The named schemas of all deployments. Generators make classes of them, so each gets the shortest name that no other has: {@code
- * PageOfHit}, or {@code ShopItem} and {@code StoreItem}.
+ * Names the schemas that all deployments share in the OpenAPI document. Generators make classes of them, so each gets the shortest
+ * name that no other has: {@code PageOfHit}, or {@code ShopItem} and {@code StoreItem}.
  */
 final class Components {
 

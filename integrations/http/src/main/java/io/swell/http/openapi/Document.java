@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes the document (OpenAPI 3.1). What is the same for all deployments is in {@code common.json}. */
+/** Writes the OpenAPI 3.1 document of the served deployments. What is the same for all deployments is in {@code common.json}. */
 final class Document {
 
     private static final ObjectMapper JSON = new ObjectMapper();

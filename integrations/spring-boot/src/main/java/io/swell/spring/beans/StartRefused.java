@@ -2,7 +2,7 @@ package io.swell.spring.beans;
 
 import java.io.Serial;
 
-/** A mistake in the application's beans or settings. The message is enough to mend it. */
+/** Thrown when Swell cannot start because of a mistake in the application's beans or settings. The message is enough to mend it. */
 public final class StartRefused extends IllegalStateException {
 
     @Serial

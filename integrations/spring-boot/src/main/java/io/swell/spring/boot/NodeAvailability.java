@@ -7,7 +7,7 @@ import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 
-/** The application is ready and alive only while its node is too. Actuator's probes read this. */
+/** Makes Spring's readiness and liveness states follow those of the Swell node. Actuator's probes read this. */
 final class NodeAvailability extends ApplicationAvailabilityBean {
 
     private volatile @Nullable Swell swell;

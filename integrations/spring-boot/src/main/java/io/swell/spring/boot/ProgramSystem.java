@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Takes an actor system that the application has as a bean. */
+/** Lets Swell use an actor system that the application declares as a bean. */
 final class ProgramSystem {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProgramSystem.class);

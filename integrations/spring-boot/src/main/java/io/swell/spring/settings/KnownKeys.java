@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the node's configuration, with the keys that it has by default.
+ * The known keys at one level of the node's configuration, against which Spring's properties are matched.
  *
  * @param path with {@code *} for a name of the user's; empty for the root
  * @param value the default; null if there is none

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.PropertyResolver;
 
-/** Reads a value as Spring would. The key's default says which type it needs; the node checks the rest. */
+/** Converts the value of a property as Spring would. The key's default says which type it needs; the node checks the rest. */
 final class PropertyValues {
 
     /** Spring counts these units in powers of 1,024, and HOCON in powers of 1,000. */

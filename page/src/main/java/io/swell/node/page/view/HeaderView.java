@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The age of a message, and the cluster in a few numbers. Times are milliseconds since 1970.
+ * The data in the live page's header: how fresh it is, and the cluster in a few numbers. Times are milliseconds since 1970.
  *
  * @param at when the node received the data
  * @param away why the data is old; null while the controller answers

@@ -3,7 +3,7 @@ package io.swell.shared.protocol.hosts;
 import com.fasterxml.jackson.annotation.JsonCreator;
 
 /**
- * What a replica host reports of its node.
+ * What a replica host reports about its machine, such as its pool and its id there.
  *
  * @param pool empty for none
  * @param id under which the pool's provider lists the node

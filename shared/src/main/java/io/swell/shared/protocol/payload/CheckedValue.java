@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a call within this process, of which a copy has been made as for another process. */
+/** A value of a call within this process that has also been serialized, as a test of whether another process could receive it. */
 public final class CheckedValue {
 
     private final @Nullable Object value;

@@ -3,8 +3,8 @@ package io.swell.shared.protocol.payload;
 import akka.actor.typed.ActorRef;
 
 /**
- * The format of users' values that another process reads. A replica shows it in the name of its actor, which reaches every handle
- * through a controller of any version. A caller shows it in each request.
+ * The version of the serialization format for users' values that another process can read. A replica shows it in the name of its
+ * actor, which reaches every handle through a controller of any version. A caller shows it in each request.
  */
 public enum WireFormat {
     /** That of {@link io.swell.shared.codec.ValueCodecs}. */
