@@ -30,7 +30,7 @@
     <pekko-bom.version>1.7.0</pekko-bom.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
-    <!-- For modules that test discovery: all parts of Pekko must have one version, and test kit and discovery are both served for these. -->
+    <!-- For modules with discovery, such as `swell node`: all parts of Pekko must have one version, and discovery is served up to these. -->
     <pekko-node.version>1.2.1</pekko-node.version>
     <pekko-node-http.version>1.3.0</pekko-node-http.version>
     <jackson.version>2.23.1</jackson.version>

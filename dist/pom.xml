@@ -17,6 +17,8 @@
     <!-- What the image adds Swell to: any with a Java from 17 on and bash. -->
     <image.base>eclipse-temurin:17-jre</image.base>
     <unpacked>${project.build.directory}/swell-${project.version}/swell-${project.version}</unpacked>
+    <pekko.version>${pekko-node.version}</pekko.version>
+    <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
   <dependencies>
