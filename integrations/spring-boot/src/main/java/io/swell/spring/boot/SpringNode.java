@@ -14,6 +14,7 @@ import io.swell.spring.beans.StartRefused;
 import io.swell.spring.calls.ApplicationInterceptors;
 import io.swell.spring.checks.BrokenBeans;
 import io.swell.spring.checks.StartChecks;
+import io.swell.spring.json.ApplicationJson;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.values.SpringValues;
@@ -76,6 +77,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             deployments.all().forEach(deployment -> deployment.addTo(node, instances));
             deployments.calledServices().forEach(node::checkService);
             SpringValues.addTo(node, beans, own, deployments);
+            ApplicationJson.addTo(node, beans, own);
             node.interceptCalls(interceptors).interceptRequests(interceptors).readiness(this::whyNotReady);
             if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, MeterRegistry.class, true, false).length
                     > 0) {

@@ -22,6 +22,7 @@ public record SpringSettings(
         boolean isStrict,
         InTransaction callsInTransactions,
         boolean rethrowsExceptions,
+        boolean usesApplicationJackson,
         boolean propagatesMdc,
         boolean propagatesLocale,
         Optional<Boolean> propagatesUser) {
@@ -44,6 +45,7 @@ public record SpringSettings(
                 section.truth("strict"),
                 section.inTransaction("calls-in-transactions"),
                 section.truth("rethrow-exceptions"),
+                section.truth("use-application-jackson"),
                 section.truth("propagate.mdc"),
                 section.truth("propagate.locale"),
                 section.optionalTruth("propagate.user"));
