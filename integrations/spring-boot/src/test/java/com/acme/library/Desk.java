@@ -9,6 +9,13 @@ public interface Desk {
 
     record Closing(String reason) {}
 
+    /** Its thread cannot be sent. */
+    @SuppressWarnings("serial")
+    final class Attached extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        public final Thread thread = Thread.currentThread();
+    }
+
     /** The trace id, tenant, language and user. */
     String context();
 
@@ -32,6 +39,9 @@ public interface Desk {
     int meet() throws Exception;
 
     void fail(String how);
+
+    /** Throws the exception that {@code CommonExceptions} has at this index. */
+    void failAsLibrary(int index);
 
     void checkForm() throws BindException;
 }

@@ -132,10 +132,16 @@ class FrontDesk implements Desk {
                 busy.getBody().setProperty("queue", 12);
                 yield busy;
             }
+            case "attached" -> new Attached();
             case "own" -> new Overdue(9);
             case "argument" -> new IllegalArgumentException("no such shelf");
             default -> new RuntimeException("the lamp is broken");
         };
+    }
+
+    @Override
+    public void failAsLibrary(int index) {
+        throw CommonExceptions.all().get(index);
     }
 
     @Override

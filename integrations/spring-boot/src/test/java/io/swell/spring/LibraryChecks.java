@@ -2,17 +2,20 @@ package io.swell.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.acme.library.Author;
 import com.acme.library.Books;
 import com.acme.library.Catalogue;
 import com.acme.library.Catalogue.Entry;
+import com.acme.library.CommonExceptions;
 import com.acme.library.Desk;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,6 +35,7 @@ import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
 import org.springframework.data.domain.Sort;
+import org.springframework.data.mapping.PropertyReferenceException;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -98,12 +102,23 @@ abstract class LibraryChecks {
 
     /** The manual has the row, and deployments log the message exactly once. */
     private void assertNamed(CapturedOutput output, String row, String message) throws IOException {
+        assertRow(row);
+        assertThat(output.getOut().lines().filter(line -> line.contains(message)))
+                .hasSize(way == Way.PLAIN ? 0 : 1);
+    }
+
+    private void assertNamedAtReplica(CapturedOutput output, String row, String... texts) throws IOException {
+        assertRow(row);
+        if (way != Way.PLAIN) {
+            assertMethodLogged(output, texts);
+        }
+    }
+
+    private static void assertRow(String row) throws IOException {
         assertThat(Files.readAllLines(Path.of("../../docs/spring.md")).stream()
                         .filter(line -> line.startsWith("| " + row + " |")))
                 .as(row)
                 .hasSize(1);
-        assertThat(output.getOut().lines().filter(line -> line.contains(message)))
-                .hasSize(way == Way.PLAIN ? 0 : 1);
     }
 
     @AfterEach
@@ -152,6 +167,39 @@ abstract class LibraryChecks {
                         .singleElement()
                         .satisfies(error -> assertThat(error.getCode()).isEqualTo("tooYoung"))
                         .satisfies(error -> assertThat(error.getArguments()).containsExactly(16)));
+    }
+
+    @Test
+    void theCommonExceptionsOfLibrariesArriveAsThemselves() {
+        List<RuntimeException> thrown = CommonExceptions.all();
+
+        assertThat(thrown)
+                .allSatisfy(original -> assertThatThrownBy(() -> desk().failAsLibrary(thrown.indexOf(original)))
+                        .isExactlyInstanceOf(original.getClass())
+                        .hasMessage(original.getMessage()));
+        assertThatThrownBy(() -> catalogue().by("Woolf", Pageable.unpaged(Sort.by("titel"))))
+                .isExactlyInstanceOf(PropertyReferenceException.class)
+                .hasMessage("No property 'titel' found for type 'Book'; Did you mean 'title'");
+        assertThatThrownBy(() -> catalogue().by("Woolf", Pageable.unpaged(Sort.by("author.age"))))
+                .isExactlyInstanceOf(PropertyReferenceException.class)
+                .hasMessageContainingAll("No property 'age' found for type 'Author'", "Traversed path: Book.author");
+    }
+
+    @Test
+    void aCauseKeepsItsTextAndLosesItsClass(CapturedOutput output) throws IOException {
+        Throwable cause = catchThrowable(() -> desk().failAsLibrary(0)).getCause();
+
+        assertThat(cause).hasMessageContaining("refused");
+        assertThat(cause instanceof SQLException).isEqualTo(way == Way.PLAIN);
+        assertNamedAtReplica(output, "causes of exceptions", "but not as its class", "DuplicateKeyException");
+    }
+
+    @Test
+    void anExceptionLosesTheFieldsThatCannotBeSent(CapturedOutput output) throws IOException {
+        assertThatThrownBy(() -> desk().fail("attached"))
+                .isInstanceOfSatisfying(Desk.Attached.class, arrived -> assertThat(arrived.thread == null)
+                        .isEqualTo(way != Way.PLAIN));
+        assertNamedAtReplica(output, "fields of exceptions", "without some fields", "Attached.thread");
     }
 
     @Test

@@ -26,15 +26,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes apart the exceptions that a method declares, and puts them together at the caller: message, stack trace, causes, and the
  * fields of the application's classes. No constructor of the application runs, since it might change the message. Thread-safe.
  */
 public final class DeclaredExceptions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeclaredExceptions.class);
 
     /** In place of the name of a field, for the form of an exception that has a conversion. */
     private static final String FORM = "";
@@ -49,6 +54,7 @@ public final class DeclaredExceptions {
     private final Map<Class<?>, DeclaredType> forms = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
     private final Map<Class<?>, Constructor<?>> constructors = new ConcurrentHashMap<>();
+    private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
     DeclaredExceptions(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
         this.policies = policies;
@@ -98,12 +104,28 @@ public final class DeclaredExceptions {
             values.put(
                     FORM, formOf(conversion.get()).of(conversion.get().toForm().apply(failure)));
         } else {
+            warnOfLostFields(type);
             typedFields(type)
                     .forEach((field, itsType) -> values.putIfAbsent(field.getName(), itsType.of(read(field, failure))));
             JdkExceptions.baseOf(type)
                     .ifPresent(base -> values.put(INHERITED, inherited.of(base.argumentsOf(failure))));
         }
         return new Threw(thrown, writesOwnMessage(type) ? givenMessage(failure) : failure.getMessage(), values);
+    }
+
+    /** A declared exception with such fields stops the start. One that a policy names is seen only when it is thrown. */
+    private void warnOfLostFields(Class<?> type) {
+        if (known.containsValue(type) || !checked.add(type)) {
+            return;
+        }
+        List<String> problems = problemsOfClass(type, format).toList();
+        if (!problems.isEmpty()) {
+            LOG.warn(
+                    "An exception reaches callers without some fields, or as a RequestFailure if its message needs them;"
+                            + " make them transient, or convert the exception in a ValueModule. exception={} problems={}",
+                    type.getName(),
+                    problems);
+        }
     }
 
     /** The class as which a client gets the exception: one that the method declares, or that a policy names. */

@@ -26,6 +26,7 @@ final class SpringExceptions implements ExceptionPolicy {
 
     private final SingletonSupplier<Map<String, Class<? extends Throwable>>> known;
     private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> warnedOfCause = ConcurrentHashMap.newKeySet();
 
     /** @param known asked once, at the first exception, since it searches the class path */
     SpringExceptions(Supplier<Map<String, Class<? extends Throwable>>> known) {
@@ -39,6 +40,7 @@ final class SpringExceptions implements ExceptionPolicy {
 
     @Override
     public OptionalInt statusOf(Throwable thrown) {
+        warnOfCause(thrown);
         OptionalInt status = SpringValues.HAS_WEB ? WebForms.statusOf(thrown) : OptionalInt.empty();
         if (status.isPresent()) {
             warnIfUnknown(thrown.getClass());
@@ -53,6 +55,19 @@ final class SpringExceptions implements ExceptionPolicy {
         return SpringValues.HAS_SECURITY && thrown instanceof AccessDeniedException
                 ? OptionalInt.of(403)
                 : OptionalInt.empty();
+    }
+
+    private void warnOfCause(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        if (cause != null
+                && rethrown(thrown.getClass().getName()).isPresent()
+                && warnedOfCause.add(thrown.getClass())) {
+            LOG.warn(
+                    "The cause of an exception reaches callers with its text, but not as its class; let catch and"
+                            + " @ExceptionHandler name the exception itself. exception={} cause={}",
+                    thrown.getClass().getName(),
+                    cause.getClass().getName());
+        }
     }
 
     private void warnIfUnknown(Class<?> type) {
