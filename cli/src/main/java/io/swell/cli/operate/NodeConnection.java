@@ -169,7 +169,8 @@ public final class NodeConnection {
         } catch (HttpTimeoutException e) {
             throw new NotDone(url + " did not answer in time");
         } catch (ConnectException e) {
-            throw new NotDone(url + " cannot be reached; does a node run there, with swell.management.enabled = true?");
+            throw new NotDone(url + " cannot be reached; does a node run there, with swell.management.enabled = true?"
+                    + " Choose another node with --url or --config.");
         } catch (IOException e) {
             throw new NotDone(url + " broke the connection: " + e.getMessage());
         } catch (InterruptedException e) {

@@ -492,7 +492,8 @@ class OperatorCommandsTest {
         assertThat(swell("resume", "echo", "--url", unreachable)).isEqualTo(ExitCode.FAILURE);
         assertThat(err())
                 .isEqualTo("swell: " + unreachable
-                        + " cannot be reached; does a node run there, with swell.management.enabled = true?\n");
+                        + " cannot be reached; does a node run there, with swell.management.enabled = true?"
+                        + " Choose another node with --url or --config.\n");
     }
 
     @Test

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes apart the exceptions that a method declares, and puts them together at the caller: message, stack trace, causes, and the
+ * Serializes the exceptions that a method declares, and rebuilds them at the caller with message, stack trace, causes, and the
  * fields of the application's classes. No constructor of the application runs, since it might change the message. Thread-safe.
  */
 public final class DeclaredExceptions {
