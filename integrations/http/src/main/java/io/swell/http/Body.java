@@ -23,6 +23,9 @@ final class Body {
     /** Memory is kept free for what a client will send within this time, at its pace so far. */
     private static final long EXPECTED_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /** By this factor the array of an announced body grows: each step costs a copy, and takes memory before its bytes are there. */
+    private static final int GROWTH = 4;
+
     /** A gzip file ends with the size of its content, in four bytes. */
     private static final int GZIP_SIZE_BYTES = 4;
 
@@ -79,12 +82,23 @@ final class Body {
             beganNanos = System.nanoTime();
         }
         if (needed > bytes.length) {
-            long doubled = Math.max(needed, 2L * size);
-            bytes = Arrays.copyOf(bytes, (int) (needed <= announced ? Math.min(doubled, announced) : doubled));
+            bytes = Arrays.copyOf(bytes, (int) capacityFor(needed));
         }
         piece.readBytes(bytes, size, more);
         size = needed;
         return true;
+    }
+
+    /** The last step ends at the announced size, so that the array need not be trimmed. */
+    private long capacityFor(int needed) {
+        if (needed > announced) {
+            return Math.max(needed, 2L * size);
+        }
+        long capacity = announced;
+        while (capacity / GROWTH >= needed && needed > 0) {
+            capacity /= GROWTH;
+        }
+        return capacity;
     }
 
     private boolean takeUpTo(long all) {

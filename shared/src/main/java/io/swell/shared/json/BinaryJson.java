@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -21,19 +20,14 @@ import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/** Keeps binary values out of the text of JSON, in both directions, so that files need no Base64 between nodes. */
+/** Keeps binary values out of the text of a JSON response, so that files need no Base64 between nodes. */
 @SuppressWarnings("serial") // never serialized
 final class BinaryJson {
 
     /** Shorter values, such as hashes, stay in the text. */
     private static final int SHORTEST_SPLIT = 1_024;
-
-    /** Begins a string that stands for a file of an upload. Base64 has no such character. */
-    private static final String FILE = "@file";
 
     private BinaryJson() {}
 
@@ -53,26 +47,6 @@ final class BinaryJson {
                         return ByteString.fromArrayUnsafe(context.readValue(in, byte[].class));
                     }
                 });
-    }
-
-    /** The JSON that {@link #withFiles} reads as the file with this index. */
-    static String placeOfFile(int index) {
-        return '"' + FILE + index + '"';
-    }
-
-    static JsonParser withFiles(JsonParser text, List<byte[]> files) {
-        if (files.isEmpty()) {
-            return text;
-        }
-        Map<String, byte[]> byPlace = new HashMap<>();
-        files.forEach(file -> byPlace.put(FILE + byPlace.size(), file));
-        return new JsonParserDelegate(text) {
-            @Override
-            public byte[] getBinaryValue(Base64Variant variant) throws IOException {
-                byte[] file = byPlace.get(getText());
-                return file != null ? file : super.getBinaryValue(variant);
-            }
-        };
     }
 
     /** @param kind of the value's declared type */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.payload.Attachments;
 import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.Upload.Item;
 import io.swell.value.Blob;
@@ -119,7 +120,7 @@ final class FormJson {
     }
 
     private String file(Item item, Slot slot) {
-        String bytes = BinaryJson.placeOfFile(files.size());
+        String bytes = quoted(Attachments.placeholder(files.size()));
         files.add(item.bytes());
         return kindOf(slot.element()) == BinaryKind.BYTES
                 ? bytes

@@ -15,6 +15,7 @@ import io.swell.shared.codec.JacksonForms;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.protocol.payload.Attachments;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.service.BinaryKind;
@@ -100,7 +101,7 @@ public final class PayloadJson implements Extension {
         ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
         JavaType expected = reader.getValueType();
         Object value;
-        try (JsonParser parser = BinaryJson.withFiles(reader.createParser(json), files)) {
+        try (JsonParser parser = Attachments.read(reader.createParser(json), files)) {
             value = expected.isPrimitive() && json.strip().equals("null") ? null : reader.readValue(parser);
         } catch (IOException | RuntimeException e) {
             throw new BadInput(List.of(problems.of(e, json, expected, key)));

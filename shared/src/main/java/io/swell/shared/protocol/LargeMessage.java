@@ -8,4 +8,7 @@ public sealed interface LargeMessage extends WireMessage {
     record Request(ReplicaCommand.Execute execute, ActorRef<ReplicaCommand> replica) implements LargeMessage {}
 
     record Response(HandleCommand.RequestCompleted completed, ActorRef<HandleCommand> handle) implements LargeMessage {}
+
+    /** One of the others, whose payload has attachments. It has a serializer of its own. */
+    record WithFiles(LargeMessage message) implements LargeMessage {}
 }

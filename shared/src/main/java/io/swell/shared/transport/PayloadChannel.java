@@ -121,7 +121,8 @@ public final class PayloadChannel implements Extension {
     }
 
     private static Behavior<LargeMessage> receiver() {
-        return Behaviors.receiveMessage(message -> {
+        return Behaviors.receiveMessage(arrived -> {
+            LargeMessage message = arrived instanceof LargeMessage.WithFiles files ? files.message() : arrived;
             if (message instanceof LargeMessage.Request request) {
                 request.replica().tell(request.execute());
             } else if (message instanceof LargeMessage.Response response) {
@@ -179,7 +180,10 @@ public final class PayloadChannel implements Extension {
         return peer.large()
                 .send(
                         bytes,
-                        () -> receiverBeside(replica).tell(new LargeMessage.Request(request.get(), replica)),
+                        () -> {
+                            Execute execute = request.get();
+                            sendLarge(new LargeMessage.Request(execute, replica), execute.request(), replica);
+                        },
                         () -> {});
     }
 
@@ -198,7 +202,8 @@ public final class PayloadChannel implements Extension {
             return peer.large()
                             .send(
                                     bytes,
-                                    () -> receiverBeside(handle).tell(new LargeMessage.Response(completed, handle)),
+                                    () -> sendLarge(
+                                            new LargeMessage.Response(completed, handle), completed.response(), handle),
                                     whenSent)
                     == null;
         }
@@ -227,8 +232,9 @@ public final class PayloadChannel implements Extension {
         }
     }
 
-    private ActorRef<LargeMessage> receiverBeside(ActorRef<?> receiver) {
-        return resolver.resolveActorRef(receiver.path().address() + PATH);
+    private void sendLarge(LargeMessage message, Payload payload, ActorRef<?> receiver) {
+        resolver.<LargeMessage>resolveActorRef(receiver.path().address() + PATH)
+                .tell(payload.hasAttachments() ? new LargeMessage.WithFiles(message) : message);
     }
 
     /** Marks are answered by Akka itself, also in older nodes. The number after a path chooses one of Artery's lanes. */

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,11 +19,14 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesReader;
+import io.swell.shared.protocol.service.BinaryKind;
+import io.swell.shared.protocol.service.SplitJson;
 import java.io.NotSerializableException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -218,6 +222,7 @@ class WireRoundTripTest {
                         prefix + "ReplicaCommand$DeclineSlot[handle]",
                         prefix + "LargeMessage$Request[execute, replica]",
                         prefix + "LargeMessage$Response[completed, handle]",
+                        "response[message]",
                         prefix + "StatusPage[status, next, last]",
                         prefix + "DeploymentAnswer[found]",
                         prefix + "ConfigurationAnswer[configuration]",
@@ -312,11 +317,38 @@ class WireRoundTripTest {
                 .isEqualTo(new ControllerCommand.BacklogReading("away", 8, 90_000, 4, List.of(1, 2, 4), "refused"));
     }
 
-    /** All but the one that has a serializer of its own, see {@link PushMetricsSerializerTest}. */
+    /** All but those that have serializers of their own. */
     private static List<WireMessage> cborSamples() {
         return SAMPLES.stream()
-                .filter(sample -> !(sample instanceof ControllerCommand.PushMetrics))
+                .filter(sample ->
+                        !(sample instanceof ControllerCommand.PushMetrics || sample instanceof LargeMessage.WithFiles))
                 .toList();
+    }
+
+    @Test
+    void filesTravelBesideTheirMessageAndCountForItsSize() throws Exception {
+        List<byte[]> files = List.of(
+                "a".repeat(100_000).getBytes(UTF_8),
+                new byte[] {1},
+                "b".repeat(70_000).getBytes(UTF_8));
+        Payload sent = Payload.of(JsonCall.Reply.of(new SplitJson("[]", files, BinaryKind.NONE, "", "")))
+                .encode(SERIALIZATION);
+        var completed = new HandleCommand.RequestCompleted(1, sent, false, false);
+        var large = new LargeMessage.WithFiles(new LargeMessage.Response(
+                completed, KIT.createTestProbe(HandleCommand.class).getRef()));
+
+        assertThat(sent.toWire().attachments()).hasSize(2);
+        assertThat(sent.encodedSize()).isBetween(170_000, 171_000);
+        var unpacked = (LargeMessage.Response) ((LargeMessage.WithFiles) roundTrip(large)).message();
+        for (var arrived : List.of(unpacked.completed(), (HandleCommand.RequestCompleted) roundTrip(completed))) {
+            var reply = (JsonCall.Reply) arrived.response().decode(SERIALIZATION);
+            assertThat(Objects.requireNonNull(reply.value()).binaries()).containsExactlyElementsOf(files);
+        }
+        byte[] cutOff = Arrays.copyOf(SERIALIZATION.serialize(large).get(), 50_000);
+        assertThatThrownBy(() -> SERIALIZATION
+                        .deserialize(cutOff, serializer(large).identifier(), "response")
+                        .get())
+                .hasMessageContaining("cut off");
     }
 
     @Test

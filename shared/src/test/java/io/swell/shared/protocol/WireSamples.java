@@ -226,6 +226,8 @@ final class WireSamples {
                                 8, payload, Duration.ZERO, handle, 9, 10, CallContext.NONE, CallChain.NONE),
                         replica),
                 new LargeMessage.Response(new HandleCommand.RequestCompleted(9, payload, true, false), handle),
+                new LargeMessage.WithFiles(new LargeMessage.Response(
+                        new HandleCommand.RequestCompleted(10, payload, true, false), handle)),
                 new StatusPage(status(), StatusPage.Cursor.START, true),
                 new DeploymentAnswer(status().deployments()),
                 new ConfigurationAnswer("{}"),

@@ -3,9 +3,12 @@ package io.swell.shared.protocol.payload;
 import akka.serialization.Serialization;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,15 +22,20 @@ public final class Payload {
      * The bytes of a value, and their serializer.
      *
      * @param reads 1 if the sender reads {@link WireFormat#FIELDS}; processes up to version 0.3 do not send it
+     * @param attachments the files of a call in JSON, to which the bytes refer; never for processes up to version 0.3
      */
     public record Encoded(
-            int serializerId, String manifest, byte[] bytes, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reads) {
+            int serializerId,
+            String manifest,
+            byte[] bytes,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reads,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<byte[]> attachments) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Encoded {}
 
         public Encoded(int serializerId, String manifest, byte[] bytes) {
-            this(serializerId, manifest, bytes, 1);
+            this(serializerId, manifest, bytes, 1, List.of());
         }
     }
 
@@ -85,7 +93,19 @@ public final class Payload {
 
     /** Size in a message, in bytes; 0 if it is not encoded. */
     public int encodedSize() {
-        return encoded == null ? 0 : encoded.bytes().length;
+        if (encoded == null) {
+            return 0;
+        }
+        int size = encoded.bytes().length;
+        for (byte[] attachment : encoded.attachments()) {
+            size += attachment.length;
+        }
+        return size;
+    }
+
+    /** Whether it is encoded with {@link Attachments}. */
+    public boolean hasAttachments() {
+        return encoded != null && !encoded.attachments().isEmpty();
     }
 
     /**

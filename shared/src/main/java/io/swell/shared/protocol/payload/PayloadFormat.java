@@ -48,6 +48,7 @@ import java.io.IOException;
 import java.io.NotSerializableException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -257,6 +258,14 @@ public final class PayloadFormat implements Extension {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
                 return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
+            } else if (receiver == Receiver.CURRENT && mayHaveFiles(value)) {
+                List<byte[]> files = new ArrayList<>(0);
+                return new Encoded(
+                        IDENTIFIER,
+                        name(value),
+                        Attachments.write(mapper.writerFor(Object.class), value, files),
+                        1,
+                        files);
             }
             // The codecs also decide what is refused for an older process.
             byte[] bytes = isOwn(value) ? null : ofObject.toBytes(value, receiver == Receiver.SAME_CODE);
@@ -265,6 +274,12 @@ public final class PayloadFormat implements Extension {
             }
             return new Encoded(IDENTIFIER, name(value), bytes);
         });
+    }
+
+    private static boolean mayHaveFiles(Object value) {
+        Object call = value instanceof JsonMethodCall method ? method.call() : value;
+        return (call instanceof JsonCall json && json.upload() != null)
+                || (value instanceof JsonCall.Reply reply && reply.value() != null);
     }
 
     /** Whether it is a message of Swell, and no value of a user. */
@@ -277,8 +292,11 @@ public final class PayloadFormat implements Extension {
             if (encoded.serializerId() == IDENTIFIER && TypeCodec.wrote(encoded.bytes())) {
                 return Objects.requireNonNull(ofObject.fromBytes(encoded.bytes()));
             } else if (encoded.serializerId() == IDENTIFIER) {
-                Object value = mapper.readValue(encoded.bytes(), Object.class);
-                return encoded.manifest().equals(OPTIONAL) ? Optional.of(value) : value;
+                try (JsonParser parser =
+                        Attachments.read(mapper.createParser(encoded.bytes()), encoded.attachments())) {
+                    Object value = mapper.readValue(parser, Object.class);
+                    return encoded.manifest().equals(OPTIONAL) ? Optional.of(value) : value;
+                }
             }
             if (!mayBeNamed(encoded)) {
                 throw new NotSerializableException("the application has not bound it");
