@@ -3,6 +3,7 @@ package io.swell.http;
 import static io.swell.http.TestNode.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.acme.Media;
@@ -198,7 +199,7 @@ class RealClientsIT {
                 browser.click("Send");
 
                 Path saved = downloads.resolve("photo.png");
-                eventually(() -> Files.exists(saved) && Files.mismatch(photo, saved) == -1);
+                await().atMost(LONG).until(() -> Files.exists(saved) && Files.mismatch(photo, saved) == -1);
             }
         }
     }

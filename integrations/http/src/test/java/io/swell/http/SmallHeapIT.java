@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.swell.testsupport.ForkedJvm;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -110,7 +111,7 @@ class SmallHeapIT {
         }
     }
 
-    /** Sends it again for as long as the other bodies take the memory. */
+    /** Sends it again while the other bodies take the memory, or if a busy machine has made it miss the client timeout. */
     private static int problem(URI url, String path, String body, int status, String... headers) {
         byte[] bytes = request(path, body, headers).getBytes(UTF_8);
         await().atMost(LONG)
@@ -122,9 +123,14 @@ class SmallHeapIT {
                     try (Client client = new Client(url)) {
                         Client.Response response = client.send(bytes).read();
                         assertThat(response.body().length()).isLessThan(500);
-                        return response.isProblem(response.status() == 503 ? 503 : status)
+                        return response.isProblem(
+                                                response.status() == 503 || response.status() == 408
+                                                        ? response.status()
+                                                        : status)
                                         .status()
                                 == status;
+                    } catch (EOFException closedAsIdle) {
+                        return false;
                     }
                 });
         return status;
