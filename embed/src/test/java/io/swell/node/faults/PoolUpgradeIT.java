@@ -2,7 +2,9 @@ package io.swell.node.faults;
 
 import static io.swell.node.faults.FaultCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
@@ -99,6 +101,47 @@ class PoolUpgradeIT {
             Histories.hasNoFailure(caller.stopLoad(LONG));
             assertThat(calls(first)).containsExactly("grow to 1", "remove new", "grow to 1");
             assertThat(calls(second)).containsExactly("remove old");
+        }
+    }
+
+    @Test
+    void aStateFolderOfTheReleasedVersionOpensWithItsPool(@TempDir Path state) throws IOException {
+        String settings =
+                """
+                swell.management { enabled = true, port = 0 }
+                swell.cluster.state-folder = "%s"
+                swell.node-pools.general {
+                  provider = "%s", provider-config.machines = "%s"
+                  resources.cpu = 8, min-nodes = 1, max-nodes = 1, price-per-hour = 1
+                }"""
+                        .formatted(state, Printing.class.getName(), machines);
+        Files.createFile(machines.resolve("starting"));
+        try (FaultCluster cluster = new FaultCluster("pool-state-upgrade", settings)) {
+            cluster.runFrom(ReleasedFaultNode.classPath());
+            NodeProcess older = cluster.start("older", "controller, handle, replica");
+            cluster.awaitReplicas(1, older);
+            older.scale(4);
+            older.awaitKept(state, ":scale:4:");
+            older.awaitKept(state, "swell-node-pools");
+            older.jvm().kill();
+
+            // The new price is 0, so any cost is from the old state.
+            cluster.addSettings("swell.node-pools.general { price-per-hour = 0, version = \"1\" }");
+            cluster.runFrom(ForkedJvmCommand.testsClassPath());
+            NodeProcess newer = cluster.startAgain(older);
+            cluster.awaitReplicas(4, newer);
+
+            await().atMost(LONG).untilAsserted(() -> {
+                JsonNode pool = newer.ask("GET", "/deployments", "").at("/nodes/pools/0");
+                assertThat(pool.at("/nodes/0/id").asText()).isEqualTo("starting");
+                assertThat(pool.at("/usage/paid/price").asDouble())
+                        .as("cost in %s", pool)
+                        .isPositive();
+                assertThat(pool.has("roll"))
+                        .as("a roll, though the old state has no version")
+                        .isFalse();
+            });
+            assertThat(calls(newer)).isEmpty();
         }
     }
 
