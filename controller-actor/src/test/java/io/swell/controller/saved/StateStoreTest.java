@@ -244,9 +244,9 @@ class StateStoreTest {
                         new SavedEntry(Kind.POLICY, "Not a name", (3L << 32) + 5, later)));
         try (ControllerFixture cluster = start()) {
             ActorRef<ControllerCommand> controller = LoggingTestKit.warn(
-                            "Ignored saved targets that this version of Swell cannot read. entries=1 first=[added]")
+                            "Ignored saved targets that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")
                     .expect(cluster.kit.system(), () -> LoggingTestKit.warn(
-                                    "Ignored saved applied configurations that this version of Swell cannot read. entries=1 first=[added]")
+                                    "Ignored saved applied configurations that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")
                             .expect(cluster.kit.system(), cluster::start));
             assertThat(cluster.introduced(controller).number()).isGreaterThan(3);
             assertThat(cluster.status(controller).deployments().get(0).target()).isEqualTo(2);
