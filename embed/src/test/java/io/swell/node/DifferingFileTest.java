@@ -33,7 +33,7 @@ class DifferingFileTest {
     void aWarningNamesTheKeysAndWhoseConfigurationCounts() {
         ActorSystem<Void> system = second.system();
         LoggingTestKit.warn("index.max-queued-requests (8 here, 7 there). That of "
-                        + first.system().address() + " counts")
+                        + first.system().address() + " takes precedence")
                 .withMessageRegex(".*archive \\(only there\\), billing \\(only here.*")
                 .expect(system, () -> null);
     }
