@@ -3,6 +3,7 @@ package io.swell.node.membership;
 import akka.actor.Address;
 import akka.cluster.HeartbeatNodeRing;
 import akka.cluster.Member;
+import akka.cluster.MemberStatus;
 import akka.cluster.Reachability;
 import akka.cluster.UniqueAddress;
 import akka.cluster.sbr.DowningStrategy;
@@ -24,7 +25,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * issues 30391 and 32794).
  *
  * @param watchers how many members watch each member: {@code akka.cluster.failure-detector.monitored-by-nr-of-members}
- * @param rank of two members that cannot reach each other, the one of lower rank is given up
+ * @param rank of two members that cannot reach each other, the one of lower rank is given up; at least 0
  */
 record CountedReports(UniqueAddress self, int watchers, ToIntFunction<Member> rank) {
 
@@ -40,7 +41,7 @@ record CountedReports(UniqueAddress self, int watchers, ToIntFunction<Member> ra
                 .forEach(report -> reports.computeIfAbsent(report.observer(), observer -> new HashSet<>())
                         .add(report.subject()));
         Map<UniqueAddress, Integer> ranks = CollectionConverters.asJava(known.allMembersInDC()).stream()
-                .collect(Collectors.toMap(Member::uniqueAddress, rank::applyAsInt));
+                .collect(Collectors.toMap(Member::uniqueAddress, this::rankOf));
         Set<UniqueAddress> side =
                 OwnSide.of(self, ranks.keySet(), reports, watches(known).and(OwnSide.believed(reports, ranks)));
         Set<UniqueAddress> givenUp = OwnSide.givenUp(side, reports, ranks::get);
@@ -71,6 +72,11 @@ record CountedReports(UniqueAddress self, int watchers, ToIntFunction<Member> ra
         connected.retainAll(CollectionConverters.asJava(known.seenBy()));
         empty.setSeenBy(immutable(connected));
         return empty;
+    }
+
+    /** A downed member ends anyway, so no other member is given up for it. */
+    private int rankOf(Member member) {
+        return member.status().equals(MemberStatus.down()) ? -1 : rank.applyAsInt(member);
     }
 
     private BiPredicate<UniqueAddress, UniqueAddress> watches(DowningStrategy known) {

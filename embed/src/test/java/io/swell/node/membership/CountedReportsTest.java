@@ -135,6 +135,22 @@ class CountedReportsTest {
         assertThat(downed(Count.OWN_SIDE, 1, others, reports)).containsExactly(0);
     }
 
+    /** Late heartbeats of the downed controller have made the other one withdraw its report. */
+    @Test
+    void callersThatStillReportADownedControllerAreNotGivenUpForIt() {
+        DowningStrategy known = akkas(1);
+        List.of(1, 5, 6).forEach(one -> known.add(member(one)));
+        known.addUnreachable(member(0).copy(MemberStatus.down()));
+        known.setReachability(
+                Reachability.empty().unreachable(address(5), address(0)).unreachable(address(6), address(0)));
+        CountedReports counted = new CountedReports(address(1), 4, member -> member.hasRole("controller") ? 1 : 0);
+
+        DowningStrategy informed = counted.fill(akkas(1), known);
+
+        assertThat(CollectionConverters.asJava(informed.unreachable())).containsExactly(address(0));
+        assertThat(decide(informed)).isEmpty();
+    }
+
     /** If this test fails, {@link CountedReports} is no longer needed. */
     @Test
     void akkasKeepMajorityDownsAllMembersAfterTwoCrashes() {
