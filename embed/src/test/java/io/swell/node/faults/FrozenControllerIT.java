@@ -19,6 +19,8 @@ class FrozenControllerIT {
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 10s
             akka.cluster.split-brain-resolver.stable-after = 3s
             akka.cluster.quarantine-removed-node-after = 1ms
+            # The load needs exactly 6 replicas. A seventh would be stopped again, which looks like an order of the old controller.
+            swell.deployments.work.autoscaling.max-replicas = 6
             """;
 
     @Test
