@@ -3,6 +3,7 @@ package io.swell.bench;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.nodes.NodeKills;
 import io.swell.bench.nodes.NodeLoop;
+import io.swell.bench.nodes.QuietFleet;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
@@ -113,6 +114,7 @@ public final class BenchMain {
         benches.put("full-database", new FullDatabase());
         benches.put("nodes", new NodeLoop());
         benches.put("node-kills", new NodeKills());
+        benches.put("quiet-fleet", new QuietFleet());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
