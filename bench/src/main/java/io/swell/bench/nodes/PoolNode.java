@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildCommands;
@@ -12,7 +13,7 @@ import io.swell.node.NodeMain;
 import io.swell.worker.QueueWorker;
 import java.nio.file.Path;
 
-/** A node of a cluster with a pool. Its deployment {@code queue} works on a {@link FolderQueue}. */
+/** A node of a cluster with a pool. Its deployment {@code queue}, if declared, works on a {@link FolderQueue}. */
 public final class PoolNode {
 
     /** An option of the JVMs of the pool, by which {@link PoolProcesses} knows them. */
@@ -37,12 +38,14 @@ public final class PoolNode {
     static ActorSystem<Void> start(Config config) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), NodeMain.SYSTEM_NAME, config);
         Path folder = Path.of(config.getString("bench.queue"));
-        Swell.node(system)
-                .worker("queue", replica -> {
-                    FolderQueue queue = new FolderQueue(folder);
-                    return QueueWorker.of(queue, queue::run);
-                })
-                .start();
+        NodeBuilder node = Swell.node(system);
+        if (config.hasPath("swell.deployments.queue")) {
+            node = node.worker("queue", replica -> {
+                FolderQueue queue = new FolderQueue(folder);
+                return QueueWorker.of(queue, queue::run);
+            });
+        }
+        node.start();
         return system;
     }
 
