@@ -107,7 +107,10 @@ public final class QuietFleet implements Bench {
         ActorSystem<Void> system = PoolNode.start(config);
         try (PoolProcesses processes = new PoolProcesses()) {
             Swell swell = Swell.get(system);
-            Rig.await("all replicas on two nodes", Duration.ofSeconds(1), () -> isWarm(swell, processes));
+            Duration step = Duration.ofSeconds(1);
+            Rig.await("two processes", step, () -> processes.living() == FEWEST_NODES);
+            Rig.await("the first replica", step, () -> warmDeployments(swell) > 0);
+            Rig.await("all replicas", step, () -> warmDeployments(swell) == DEPLOYMENTS);
             processes.forgetMost();
             double before = processes.seconds();
             makeCalls(swell);
@@ -120,12 +123,10 @@ public final class QuietFleet implements Bench {
         }
     }
 
-    private static boolean isWarm(Swell swell, PoolProcesses processes) {
-        return processes.living() == FEWEST_NODES
-                && NodeLoop.status(swell).deployments().stream()
-                                .filter(it -> it.running() > 0)
-                                .count()
-                        == DEPLOYMENTS;
+    private static long warmDeployments(Swell swell) {
+        return NodeLoop.status(swell).deployments().stream()
+                .filter(it -> it.running() > 0)
+                .count();
     }
 
     private static PoolStatus pool(Swell swell) {
