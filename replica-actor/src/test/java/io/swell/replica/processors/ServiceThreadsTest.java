@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.swell.replica.processors.ThreadGauge.Reading;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -51,9 +52,9 @@ class ServiceThreadsTest {
             spinUntil(() -> services.of(HEAVY).sample().mounted() == carriers);
             services.of(LIGHT).measuring(virtual).newThread(() -> {}).start();
 
-            assertThat(services.read(carriers, true))
-                    .containsEntry(HEAVY, new Reading(carriers, 20))
-                    .containsEntry(LIGHT, new Reading(0, 1));
+            // A single sample may find a thread blocked for a moment, as while it loads a class.
+            Map<DeploymentId, Reading> expected = Map.of(HEAVY, new Reading(carriers, 20), LIGHT, new Reading(0, 1));
+            spinUntil(() -> services.read(carriers, true).equals(expected));
         } finally {
             end.complete(null);
         }
@@ -63,7 +64,9 @@ class ServiceThreadsTest {
     private static void spinUntil(BooleanSupplier condition) {
         long endNanos = System.nanoTime() + LONG.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(endNanos - System.nanoTime()).as("time left").isPositive();
+            if (System.nanoTime() - endNanos > 0) {
+                throw new AssertionError("the condition did not hold within " + LONG);
+            }
             Thread.onSpinWait();
         }
     }
