@@ -141,7 +141,7 @@ public final class NodeConnection {
         }
     }
 
-    /** Returns the body of the answer whatever its status, since a long call also fails with 200. It may be a stream of lines. */
+    /** Returns the response's body for any status, because a long call can fail after status 200 was sent. */
     InputStream call(String path, String contentType, byte[] body) throws NotDone {
         return exchange(
                         HttpRequest.newBuilder(url.resolve(path))

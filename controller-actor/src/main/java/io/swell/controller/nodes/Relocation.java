@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out whether the replicas of some nodes would fit elsewhere, largest first, without moving any. It takes room of the
- * {@link Layout} until it is undone. Every removal of a node is planned with it, whatever the reason.
+ * Works out whether the replicas of some nodes would fit elsewhere, largest first, without moving any. It reserves their capacity in the
+ * {@link Layout} until it is undone. The planner uses it before every removal of a node.
  */
 final class Relocation {
 
