@@ -22,7 +22,7 @@ final class Batches implements Bench {
     @Override
     public BenchReport run(BenchMain.Call call) {
         Duration length = Duration.ofSeconds(call.quick() ? 3 : 10);
-        try (CallNodes nodes = CallNodes.ofThisVersion()) {
+        try (CallNodes nodes = CallNodes.withOptions(List.of())) {
             for (String kind : List.of("single", "batched")) {
                 Rig.await(kind + " to be answered", () -> nodes.isReady(kind, "any"));
                 nodes.cost(kind, "any", 64, length);

@@ -5,9 +5,6 @@ import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
 import io.swell.bench.worker.CallNode;
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,23 +31,14 @@ final class CallNodes implements AutoCloseable {
                 "peer", CallNode.class, HEAP_MEBIBYTES, options, peerPort, callerPort, peerPort, entities);
     }
 
-    /** Nodes of this version. */
-    static CallNodes ofThisVersion() {
+    /** Nodes of this version, for all kinds of calls. */
+    static CallNodes withEntities() {
         return new CallNodes(true, List.of());
     }
 
-    /** Nodes of another version, whose checkout has a built bench; they have no sharded entities. */
-    static CallNodes of(Path checkout) {
-        Path libraries = checkout.resolve("bench/target/app");
-        BenchFailure.unless(
-                Files.isRegularFile(libraries.resolve("complete")),
-                checkout + " has no built bench; run bench/run there first");
-        String bench = CallNode.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath();
-        return new CallNodes(false, List.of("-cp", bench + File.pathSeparator + libraries + "/*"));
+    /** Nodes without sharded entities, whose JVMs get these options. */
+    static CallNodes withOptions(List<String> options) {
+        return new CallNodes(false, options);
     }
 
     /** Measures what the nodes use without calls, which is subtracted from now on. */

@@ -10,23 +10,27 @@ import io.swell.bench.Must;
 import io.swell.bench.Samples;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.ChildJvm;
+import io.swell.bench.jvm.OtherVersion;
 import io.swell.cli.text.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Benchmarks the HTTP port with wrk, beside the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
- * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM.
+ * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM. With
+ * {@code --beside}, it compares the small JSON of two versions instead.
  */
 public final class HttpCalls implements Bench {
 
     private static final double LEAST_SHARE = 0.7;
     private static final double LEAST_SHARE_FOR_BODIES = 0.5;
+    private static final List<Integer> CONNECTIONS = List.of(64, 1_000);
     private static final int CONNECTIONS_FOR_BODIES = 8;
     private static final int HEAP_MEBIBYTES = 512;
 
@@ -79,8 +83,14 @@ public final class HttpCalls implements Bench {
             Path script = Files.createTempFile("swell-bench-", ".lua");
             try {
                 BenchReport report = new BenchReport("http");
-                smallJson(report, Files.writeString(script, SMALL_JSON + SCRIPT), call.quick());
-                largeBodies(report, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
+                Files.writeString(script, SMALL_JSON + SCRIPT);
+                Optional<Path> other = call.file("--beside");
+                if (other.isPresent()) {
+                    besideVersion(report, other.get(), script, call.quick());
+                } else {
+                    smallJson(report, script, call.quick());
+                    largeBodies(report, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
+                }
                 return report;
             } finally {
                 Files.delete(script);
@@ -95,6 +105,30 @@ public final class HttpCalls implements Bench {
                 ChildJvm swell = ChildJvm.start("swell", HttpNode.class, HEAP_MEBIBYTES, "swell")) {
             compare(report, plain, swell, script, isQuick);
             swell.requireCleanLog();
+        }
+    }
+
+    private static void besideVersion(BenchReport report, Path checkout, Path script, boolean isQuick)
+            throws IOException {
+        List<String> options = OtherVersion.options(checkout);
+        try (ChildJvm other = ChildJvm.start("other", HttpNode.class, HEAP_MEBIBYTES, options, "swell");
+                ChildJvm own = ChildJvm.start("swell", HttpNode.class, HEAP_MEBIBYTES, "swell")) {
+            for (ChildJvm node : List.of(other, own)) {
+                String url = url(node, "words");
+                warmUp(node, script, List.of(url + "blocking", url + "async"), CONNECTIONS.get(0), isQuick);
+            }
+            TextTable table = newTable();
+            for (int connections : CONNECTIONS) {
+                for (String method : List.of("blocking", "async")) {
+                    List<Variant> variants = List.of(
+                            new Variant("other version, " + method + " method", url(other, "words") + method),
+                            new Variant("Swell, " + method + " method", url(own, "words") + method));
+                    measure(variants, script, connections, isQuick);
+                    addRows(report, table, variants, connections, 1 / OtherVersion.TOLERANCE);
+                }
+            }
+            report.table(table);
+            own.requireCleanLog();
         }
     }
 
@@ -137,10 +171,10 @@ public final class HttpCalls implements Bench {
             throws IOException {
         String plain = url(plainNode, "words");
         String swell = url(swellNode, "words");
-        warmUp(plainNode, script, List.of(plain + "blocking"), 64, isQuick);
-        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), 64, isQuick);
+        warmUp(plainNode, script, List.of(plain + "blocking"), CONNECTIONS.get(0), isQuick);
+        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), CONNECTIONS.get(0), isQuick);
         TextTable table = newTable();
-        for (int connections : List.of(64, 1_000)) {
+        for (int connections : CONNECTIONS) {
             List<Variant> variants = List.of(
                     new Variant("plain Akka HTTP", plain + "blocking"),
                     new Variant("Swell, blocking method", swell + "blocking"),
@@ -152,7 +186,7 @@ public final class HttpCalls implements Bench {
     }
 
     private static TextTable newTable() {
-        return new TextTable(">connections", "server", ">calls/s", ">of plain", ">p99 ms", ">failed");
+        return new TextTable(">connections", "server", ">calls/s", ">of the first", ">p99 ms", ">failed");
     }
 
     private static void measure(List<Variant> variants, Path script, int connections, boolean isQuick)
@@ -167,7 +201,7 @@ public final class HttpCalls implements Bench {
         }
     }
 
-    /** @param variants the first is the plain one */
+    /** @param variants the first is the one that the others are compared with */
     private static void addRows(
             BenchReport report, TextTable table, List<Variant> variants, int connections, double leastShare) {
         Variant reference = variants.get(0);
@@ -182,7 +216,7 @@ public final class HttpCalls implements Bench {
                     variant.allFailed());
             if (!variant.name().equals(reference.name())) {
                 String what = variant.name() + ", " + connections + " connections";
-                report.must(Must.atLeast(what, "of plain", leastShare, share.median()))
+                report.must(Must.atLeast(what, "of the first", leastShare, share.median()))
                         .must(Must.atMost(what, "failed", 0, (double) variant.allFailed()));
             }
         }

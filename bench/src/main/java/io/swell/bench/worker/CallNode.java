@@ -33,8 +33,8 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has two deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out in a JVM
- * with another version of Swell, which only runs the calls that are compared.
+ * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out when two
+ * versions of Swell are compared.
  */
 public final class CallNode {
 
