@@ -107,16 +107,18 @@ public final class QuietFleet implements Bench {
         ActorSystem<Void> system = PoolNode.start(config);
         try (PoolProcesses processes = new PoolProcesses()) {
             Swell swell = Swell.get(system);
+            long began = System.nanoTime();
             Duration step = Duration.ofSeconds(1);
             Rig.await("two processes", step, () -> processes.living() == FEWEST_NODES);
             Rig.await("the first replica", step, () -> warmDeployments(swell) > 0);
             Rig.await("all replicas", step, () -> warmDeployments(swell) == DEPLOYMENTS);
             processes.forgetMost();
             double before = processes.seconds();
+            double age = (System.nanoTime() - began) / 1e9;
             makeCalls(swell);
             double paid = processes.seconds() - before;
             Rig.await("all calls to end", () -> quiet.open.get() + busy.open.get() == 0);
-            return report(paid, processes.most(), simulate(config, pool(swell).startMillis()));
+            return report(paid, processes.most(), simulate(config, pool(swell).startMillis(), age), age);
         } finally {
             system.terminate();
             queue.delete();
@@ -144,17 +146,22 @@ public final class QuietFleet implements Bench {
         }
     }
 
-    private Usage simulate(Config config, long nodeStartMillis) {
+    /**
+     * The simulated deployments are as old as the real ones, since {@code adaptive} is more cautious in a deployment's first minutes.
+     *
+     * @param age seconds for which they existed before the first call
+     */
+    private Usage simulate(Config config, long nodeStartMillis, double age) {
         SwellSettings settings = SwellSettings.fromConfig(
                 ConfigFactory.parseString("swell.node-pools.general.start-time = " + nodeStartMillis + "ms")
                         .withFallback(config));
         List<ClusterSimulation.Load> loads =
-                settings.deployments().stream().map(this::load).toList();
+                settings.deployments().stream().map(it -> load(it, age)).toList();
         return Objects.requireNonNull(
                 ClusterSimulation.run(settings, loads, 0, share -> {}).pools().get("general"));
     }
 
-    private ClusterSimulation.Load load(DeploymentConfig deployment) {
+    private ClusterSimulation.Load load(DeploymentConfig deployment, double age) {
         int number = IntStream.range(0, DEPLOYMENTS)
                 .filter(i -> name(i).equals(deployment.id().name()))
                 .findFirst()
@@ -162,7 +169,7 @@ public final class QuietFleet implements Bench {
         Trace.Builder trace = new Trace.Builder();
         arrivals.stream()
                 .filter(each -> each.deployment() == number)
-                .forEach(each -> trace.add(each.second(), each.work().toMillis() / 1e3));
+                .forEach(each -> trace.add(age + each.second(), each.work().toMillis() / 1e3));
         int most = deployment.autoscaling().maxReplicas();
         return new ClusterSimulation.Load(
                 deployment,
@@ -170,8 +177,8 @@ public final class QuietFleet implements Bench {
                 new Conditions(deployment.maxOngoingRequests(), COLD_START, SLO_WAIT, 1, most, 1));
     }
 
-    private BenchReport report(double paid, int mostNodes, Usage simulated) {
-        double predicted = simulated.paid().nodeSeconds();
+    private BenchReport report(double paid, int mostNodes, Usage simulated, double age) {
+        double predicted = simulated.paid().nodeSeconds() - FEWEST_NODES * age;
         BenchReport report = new BenchReport("quiet-fleet");
         report.variant("processes").put("nodeSeconds", paid);
         report.variant("simulate").put("nodeSeconds", predicted);
