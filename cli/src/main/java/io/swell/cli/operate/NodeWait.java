@@ -1,18 +1,19 @@
 package io.swell.cli.operate;
 
+import io.swell.node.management.view.DeploymentView;
+import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
-import io.swell.shared.protocol.NodesStatus.RollStatus;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Waits for a roll or a drain, also through a fail-over, and prints its progress. */
 public record NodeWait(NodeConnection node, PrintStream out, Duration limit) {
@@ -22,32 +23,22 @@ public record NodeWait(NodeConnection node, PrintStream out, Duration limit) {
     /** Between two lines of progress, whose times and counts of requests change all the time. */
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private enum Stage {
+    enum Stage {
         GOES_ON,
         DONE,
         FAILED
     }
 
-    private record Progress(Stage stage, String text) {}
+    record Progress(Stage stage, String text) {}
 
-    /** False if the roll stops or the limit passes. */
+    /** False if the roll stops, leaves a deployment without replicas, or outlasts the limit. */
     public boolean forRoll(String pool) {
-        return await(nodes -> nodes.pools().stream()
+        RollWatch watch = new RollWatch();
+        return await((nodes, deployments) -> nodes.pools().stream()
                 .filter(each -> each.name().equals(pool))
                 .findFirst()
-                .map(NodeWait::ofRoll)
+                .map(each -> watch.judge(each, deployments))
                 .orElse(new Progress(Stage.FAILED, "the controller no longer has the pool " + pool)));
-    }
-
-    private static Progress ofRoll(PoolStatus pool) {
-        RollStatus roll = pool.roll().orElse(null);
-        if (pool.settings().isEmpty()) {
-            return new Progress(
-                    Stage.GOES_ON, "a controller of version 0.3 has taken over; the roll waits for a later one");
-        }
-        return roll == null
-                ? new Progress(Stage.DONE, "pool " + pool.name() + " has no node left to replace")
-                : new Progress(roll.stopped() ? Stage.FAILED : Stage.GOES_ON, PoolText.roll(pool.name(), roll));
     }
 
     /**
@@ -56,7 +47,7 @@ public record NodeWait(NodeConnection node, PrintStream out, Duration limit) {
      * @param name id or address
      */
     public boolean forDrain(String name) {
-        return await(nodes -> nodes.pools().stream()
+        return await((nodes, deployments) -> nodes.pools().stream()
                 .map(PoolStatus::nodes)
                 .flatMap(List::stream)
                 .filter(each -> each.id().equals(name) || each.address().equals(name))
@@ -66,7 +57,7 @@ public record NodeWait(NodeConnection node, PrintStream out, Duration limit) {
                 .orElse(new Progress(Stage.DONE, "node " + name + " is gone")));
     }
 
-    private boolean await(Function<NodesStatus, Progress> judge) {
+    private boolean await(BiFunction<NodesStatus, List<DeploymentView>, Progress> judge) {
         long endNanos = System.nanoTime() + limit.toNanos();
         long toldNanos = System.nanoTime() - PROGRESS_NANOS;
         String told = "";
@@ -89,10 +80,11 @@ public record NodeWait(NodeConnection node, PrintStream out, Duration limit) {
         }
     }
 
-    private Progress look(Function<NodesStatus, Progress> judge) {
+    private Progress look(BiFunction<NodesStatus, List<DeploymentView>, Progress> judge) {
         try {
-            return Optional.ofNullable(node.deployments().nodes())
-                    .map(judge)
+            DeploymentsView cluster = node.deployments();
+            return Optional.ofNullable(cluster.nodes())
+                    .map(nodes -> judge.apply(nodes, cluster.deployments()))
                     .orElse(new Progress(Stage.GOES_ON, "the controller has just begun"));
         } catch (NotDone e) {
             return new Progress(Stage.GOES_ON, String.valueOf(e.getMessage()));

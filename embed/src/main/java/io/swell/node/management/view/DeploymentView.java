@@ -68,6 +68,7 @@ public record DeploymentView(
     }
 
     public static final String HEALTHY = "healthy";
+    public static final String UNHEALTHY = "unhealthy";
 
     /**
      * Replicas by state.
@@ -159,7 +160,7 @@ public record DeploymentView(
 
     private static String health(DeploymentStatus status) {
         if (status.health() == Availability.UNHEALTHY) {
-            return "unhealthy";
+            return UNHEALTHY;
         }
         return status.degraded() ? "degraded" : HEALTHY;
     }
