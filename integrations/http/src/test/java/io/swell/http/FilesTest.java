@@ -136,6 +136,17 @@ class FilesTest {
                 .contains("\"status\":400", "must be given once");
     }
 
+    @Test
+    void aMissingFieldIsNamedWithoutTheRulesOfJson() throws Exception {
+        assertThat(text(form("/shop/merge", "name=pages; filename=1", "a")))
+                .contains("\"status\":400", "request.title is missing and must be sent as a field named title");
+        assertThat(text(form("/shop/describe", "name=options", "{\"width\": \"wide\"}")))
+                .contains("request.image is missing and must be sent as a file named image")
+                .contains("request.options.width must be a whole number");
+        assertThat(text(post("/shop/job?tags=a&grey=true", "image/png", IMAGE)))
+                .contains("request.width is missing and must be sent as a field named width");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -12,12 +12,15 @@ import io.swell.value.Blob;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,7 @@ final class FormJson {
     private final PayloadJson json;
     private final List<Slot> slots;
     private final List<byte[]> files = new ArrayList<>();
+    private final Set<Slot> filled = new HashSet<>();
 
     FormJson(PayloadJson json, List<Slot> slots) {
         this.json = json;
@@ -94,6 +98,24 @@ final class FormJson {
         return members.toString();
     }
 
+    /**
+     * Rewords the problems of fields that were not sent. The rules of JSON would mislead, since a form needs neither quotes nor Base64.
+     *
+     * @param keyOf the key with which the problems of a slot begin
+     */
+    BadInput inWordsOfForm(BadInput refused, Function<Slot, String> keyOf) {
+        List<String> problems = new ArrayList<>(refused.problems());
+        for (Slot slot : slots) {
+            String key = keyOf.apply(slot);
+            if (!filled.contains(slot)) {
+                String rule = (slot.isFile() ? "must be sent as a file" : "must be sent as a field") + " named "
+                        + slot.name();
+                problems.replaceAll(it -> it.startsWith(key + " ") ? BadInput.describe(key, rule, null) : it);
+            }
+        }
+        return new BadInput(problems);
+    }
+
     /** Null if all its fields were left empty. */
     private @Nullable String valueOf(Slot slot, List<Item> given) {
         List<Item> items =
@@ -103,6 +125,7 @@ final class FormJson {
         } else if (!slot.isList() && items.size() > 1) {
             throw BadInput.of(slot.name(), "must be given once", items.size() + " times");
         }
+        filled.add(slot);
         List<String> values = items.stream()
                 .map(item -> slot.isFile() ? file(item, slot) : text(item, slot))
                 .toList();

@@ -80,11 +80,8 @@ public final class JsonParameters {
             if (refusal.isPresent()) {
                 return new Read(new Object[0], refusal.get());
             }
-            FormJson form = new FormJson(json, slots);
-            String text = inputs.size() == 1 && properties.isEmpty()
-                    ? form.value(upload.items())
-                    : form.object(upload.items());
-            return validated(arguments(reader, text, form.files()), service);
+            boolean isOneValue = inputs.size() == 1 && properties.isEmpty();
+            return validated(arguments(reader, upload, slots, isOneValue), service);
         } catch (BadInput e) {
             return new Read(new Object[0], JsonCall.Reply.refused(e));
         }
@@ -107,6 +104,16 @@ public final class JsonParameters {
                                                 : "must be multipart/form-data, with the files "
                                                         + String.join(", ", files),
                                         body.mediaType())));
+    }
+
+    private List<Argument> arguments(PayloadJson reader, Upload upload, List<Slot> slots, boolean isOneValue) {
+        FormJson form = new FormJson(json, slots);
+        String text = isOneValue ? form.value(upload.items()) : form.object(upload.items());
+        try {
+            return arguments(reader, text, form.files());
+        } catch (BadInput e) {
+            throw form.inWordsOfForm(e, slot -> isOneValue ? REQUEST : REQUEST + "." + slot.name());
+        }
     }
 
     private List<Argument> arguments(PayloadJson reader, String request, List<byte[]> files) {
