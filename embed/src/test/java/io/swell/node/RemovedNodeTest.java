@@ -6,11 +6,13 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.handle.RequestFailure;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,10 @@ class RemovedNodeTest {
         CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
 
         system.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
-        assertThat(call).isCompletedExceptionally();
+        // The handle's thread completes the future after the handle has stopped, so the system may end first.
+        assertThat(call)
+                .failsWithin(30, TimeUnit.SECONDS)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(RequestFailure.class);
     }
 }
