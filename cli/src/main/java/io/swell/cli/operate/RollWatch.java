@@ -2,7 +2,6 @@ package io.swell.cli.operate;
 
 import io.swell.cli.operate.NodeWait.Progress;
 import io.swell.cli.operate.NodeWait.Stage;
-import io.swell.controller.nodes.RetireReason;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
@@ -17,6 +16,9 @@ import java.util.Set;
  */
 final class RollWatch {
 
+    /** A value of {@link NodeStatus#retiring}. */
+    private static final String OUTDATED = "outdated";
+
     private final Set<String> oldNodes = new HashSet<>();
     private final Set<String> ranBefore = new HashSet<>();
 
@@ -29,9 +31,7 @@ final class RollWatch {
         if (roll == null) {
             return afterRoll(pool, deployments);
         }
-        pool.nodes().stream()
-                .filter(node -> node.retiring().equals(RetireReason.OUTDATED.code()))
-                .forEach(node -> oldNodes.add(node.id()));
+        pool.nodes().stream().filter(node -> node.retiring().equals(OUTDATED)).forEach(node -> oldNodes.add(node.id()));
         deployments.stream().filter(each -> each.observed().running() > 0).forEach(each -> ranBefore.add(each.name()));
         return new Progress(roll.stopped() ? Stage.FAILED : Stage.GOES_ON, PoolText.roll(pool.name(), roll));
     }
