@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Measures the CPU time of a call within a JVM and to another one, beside the ask of an actor and of a sharded entity,
  * which answer with as little work. With {@code --beside}, it compares the calls of two versions instead. Both versions then run
- * the same kinds of calls, since the JIT compiler makes slower code in a JVM that runs more kinds.
+ * the same kinds of calls, since the JIT compiler may make slower code in a JVM that runs more kinds.
  *
  * <p>All alternate, in an order that is reversed in every other round, so that a drift of the machine's speed cancels
  * out. CPU time that the nodes use without calls is subtracted.

@@ -55,6 +55,7 @@ class KilledControllerIT {
                     .mapToInt(Line.Status::target)
                     .max()
                     .orElseThrow();
+            assertThat(peak).as("highest target").isBetween(8, 9);
             assertThat(one.said(Line.ReplicaStopped.class, from).size()
                             + other.said(Line.ReplicaStopped.class, fromOther).size())
                     .as("replicas stopped: only those above the 8 that the load needs")
