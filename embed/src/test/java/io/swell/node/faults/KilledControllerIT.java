@@ -10,9 +10,12 @@ import org.junit.jupiter.api.Test;
 /** The JVM with the controller is killed. */
 class KilledControllerIT {
 
+    /** On a busy machine a slow report raises the mean load for one look-back period, which is 2 s here. */
+    private static final String OUTLAST_SLOW_REPORTS = "swell.deployments.work.autoscaling.upscale-delay = 3s";
+
     @Test
     void handlesKeepServingAndTheNextControllerKeepsAllReplicas() {
-        try (FaultCluster cluster = new FaultCluster("killed-controller", "")) {
+        try (FaultCluster cluster = new FaultCluster("killed-controller", OUTLAST_SLOW_REPORTS)) {
             NodeProcess controller = cluster.start("controller", "controller");
             NodeProcess one = cluster.start("one", "controller, handle, replica");
             NodeProcess other = cluster.start("other", "controller, handle, replica");
@@ -50,26 +53,18 @@ class KilledControllerIT {
             assertThat(one.statuses(from))
                     .as("statuses of the next controller after all processes have reported")
                     .anyMatch(status -> status.term() > 1 && !waitsForReports(status));
-            // On a busy machine the measured load can overshoot, and the policy then takes back a replica.
-            int peak = one.statuses(from).stream()
-                    .mapToInt(Line.Status::target)
-                    .max()
-                    .orElseThrow();
-            assertThat(peak).as("highest target").isBetween(8, 9);
-            assertThat(one.said(Line.ReplicaStopped.class, from).size()
-                            + other.said(Line.ReplicaStopped.class, fromOther).size())
-                    .as("replicas stopped: only those above the 8 that the load needs")
-                    .isLessThanOrEqualTo(peak - 8);
+            assertThat(one.said(Line.ReplicaStopped.class, from)).isEmpty();
+            assertThat(other.said(Line.ReplicaStopped.class, fromOther)).isEmpty();
             assertThat(one.said(Line.ReplicaStarted.class, from).size()
                             + other.said(Line.ReplicaStarted.class, fromOther).size())
-                    .as("replicas started: only those that a higher target needs")
-                    .isBetween(2, peak - 6);
+                    .as("replicas started: only those that more load needs")
+                    .isEqualTo(2);
         }
     }
 
     @Test
     void replicasThatDieWithTheControllerAreReplaced() {
-        try (FaultCluster cluster = new FaultCluster("killed-controller-and-replicas", "")) {
+        try (FaultCluster cluster = new FaultCluster("killed-controller-and-replicas", OUTLAST_SLOW_REPORTS)) {
             NodeProcess controller = cluster.start("controller", "controller, handle, replica");
             NodeProcess one = cluster.start("one", "controller, handle, replica");
             NodeProcess other = cluster.start("other", "controller, handle, replica");
