@@ -111,7 +111,7 @@ public final class Apply {
                 }
             }
         }
-        pools.preview(request.pools(), cluster.nodes(), answers);
+        pools.preview(request.pools(), answers);
         if (request.deployments().isEmpty() && pools.known().isEmpty()) {
             throw new NotDone("nothing in this file can be applied");
         }

@@ -6,11 +6,9 @@ import io.swell.node.management.view.PoolChangeView;
 import io.swell.shared.config.ConfigurationFile.DeclaredPool;
 import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.shared.config.PoolSettingsText;
-import io.swell.shared.protocol.NodesStatus;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The part of {@link Apply} that changes pools. It comes last, since a roll that has begun cannot be taken back without a trace. */
 final class ApplyPools {
@@ -30,20 +28,10 @@ final class ApplyPools {
 
     /**
      * Prints all differences. A pool that the cluster lacks is only named: the file may be that of the nodes' next start.
-     *
-     * @param present the pools of the cluster; null for none
      */
-    void preview(List<DeclaredPool> pools, @Nullable NodesStatus present, PrintStream answers)
-            throws NotDone, JsonProcessingException {
-        boolean isOlder = present != null
-                && present.pools().stream().anyMatch(pool -> pool.settings().isEmpty());
+    void preview(List<DeclaredPool> pools, PrintStream answers) throws NotDone, JsonProcessingException {
         for (DeclaredPool pool : pools) {
-            if (isOlder) {
-                out.println("pool " + pool.config().name()
-                        + ": not applied, since the node or its controller has version 0.3");
-            } else {
-                preview(pool, answers);
-            }
+            preview(pool, answers);
         }
     }
 

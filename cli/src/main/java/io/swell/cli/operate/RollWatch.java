@@ -23,10 +23,6 @@ final class RollWatch {
     private final Set<String> ranBefore = new HashSet<>();
 
     Progress judge(PoolStatus pool, List<DeploymentView> deployments) {
-        if (pool.settings().isEmpty()) {
-            return new Progress(
-                    Stage.GOES_ON, "a controller of version 0.3 has taken over; the roll waits for a later one");
-        }
         RollStatus roll = pool.roll().orElse(null);
         if (roll == null) {
             return afterRoll(pool, deployments);

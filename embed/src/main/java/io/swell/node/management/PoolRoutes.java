@@ -126,7 +126,7 @@ final class PoolRoutes {
                                         StatusCodes.SERVICE_UNAVAILABLE,
                                         "no controller answered within " + timeout
                                                 + "; it may have been carried out, and"
-                                                + " can be repeated. A controller of version 0.3 cannot roll or drain")
+                                                + " can be repeated")
                                 : failure))
                 .thenApply(answer -> switch (answer.result()) {
                     case DONE, UNCHANGED -> answer;

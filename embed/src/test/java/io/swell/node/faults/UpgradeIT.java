@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of version 0.3 are replaced under load, one by one, and one of them goes back. */
+/** Three nodes of the released version are replaced under load, one by one, and one of them goes back. */
 class UpgradeIT {
 
     private static final String ALL_ROLES = "controller, handle, replica";

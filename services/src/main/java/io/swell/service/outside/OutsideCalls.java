@@ -20,9 +20,6 @@ import java.util.concurrent.CompletionStage;
 /** Calls one deployment for callers outside the cluster, with the keys and retries that a Java client would have. Thread-safe. */
 public final class OutsideCalls implements AutoCloseable {
 
-    private static final String NO_UPLOADS =
-            "the deployment's replicas run a version of Swell that takes only JSON; upgrade them, or send files as Base64";
-
     private final DeploymentHandle<Object, Object> handle;
     private final ActorSystem<?> system;
     private final KnownServices services;
@@ -77,23 +74,13 @@ public final class OutsideCalls implements AutoCloseable {
         } else if (reply.isUnknownMethod()) {
             return new OutsideReply.NoSuchMethod(reply.refusal());
         } else if (reply.thrown().isEmpty() && !reply.refusal().isEmpty()) {
-            return refusal(request, reply);
+            return new OutsideReply.WrongInput(reply.status(), reply.refusal());
         } else if (!request.equals(JsonCall.EXAMPLES)) {
             routes.learn(method, reply.routing());
         }
         return reply.thrown().isEmpty()
                 ? new OutsideReply.Result(reply.value() != null ? reply.value() : SplitJson.of(reply.json()))
                 : OutsideReply.ExpectedException.in(reply);
-    }
-
-    private static OutsideReply refusal(JsonCall request, JsonCall.Reply reply) {
-        if (request.upload() == null || !request.hasUploadIgnoredBy(reply)) {
-            return new OutsideReply.WrongInput(reply.status() == 0 ? 400 : reply.status(), reply.refusal());
-        }
-        String notJson = request.upload().notJson();
-        return notJson.isEmpty()
-                ? new OutsideReply.WrongInput(415, NO_UPLOADS)
-                : new OutsideReply.WrongInput(400, notJson);
     }
 
     /** Counts a request as load until the result is run, although it is no call yet. */

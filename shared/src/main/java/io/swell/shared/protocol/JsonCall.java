@@ -31,7 +31,7 @@ public record JsonCall(
         @JsonInclude(Include.NON_NULL) @Nullable Upload upload)
         implements Declinable {
 
-    /** The request beside an upload. Replicas of version 0.3 ignore the upload, and refuse this text. */
+    /** The request beside an upload; an empty one would ask for examples. */
     private static final String NO_JSON = "?";
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
@@ -57,17 +57,12 @@ public record JsonCall(
 
     @Override
     public boolean isDeclinedBy(Object response) {
-        return response instanceof Reply reply && (reply.isUnknownMethod() || hasUploadIgnoredBy(reply));
-    }
-
-    /** Whether the reply is from a replica of version 0.3, whose refusals have no status. */
-    public boolean hasUploadIgnoredBy(Reply reply) {
-        return upload != null && !reply.refusal().isEmpty() && reply.status() == 0;
+        return response instanceof Reply reply && reply.isUnknownMethod();
     }
 
     public static final JsonCall EXAMPLES = new JsonCall("");
 
-    /** Asks for a {@link JsonDescription}. A replica of version 0.2 takes it for {@link #EXAMPLES}. */
+    /** Asks for a {@link JsonDescription}. */
     public static final JsonCall DESCRIPTION = new JsonCall("", true, true, false, null);
 
     /** Ends the refusal for a caller that reads no streams. */
@@ -83,7 +78,7 @@ public record JsonCall(
      * @param refusal why the handler could not be given the request; empty if it was
      * @param thrown simple name of a declared exception; {@code refusal} is then its message, and {@code json} its fields
      * @param routing null for {@link JsonRouting#PLAIN}
-     * @param status of HTTP for an exception or a refusal; otherwise 0, and from older versions
+     * @param status of HTTP for an exception or a refusal; otherwise 0
      * @param value in place of {@code json} if the response has binary parts
      */
     public record Reply(
