@@ -164,7 +164,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.answers = new ReportAnswers(state, context.getLog());
         this.membership =
                 new Membership(state, context.getSelf(), settings.replicaHost().reportInterval(), nowMicros);
-        this.hostIntake = new HostIntake(state, membership);
+        this.hostIntake = new HostIntake(state);
         this.silence = new SilenceWatch(state, settings.controller().reportExpiry(), context.getLog());
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
         this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());

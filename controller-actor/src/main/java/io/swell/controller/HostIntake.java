@@ -17,15 +17,13 @@ import java.util.Optional;
 final class HostIntake {
 
     private final Term term;
-    private final Membership membership;
     private final HostBook hosts;
     private final ReplicaFleet fleet;
     private final Autoscaler autoscaler;
     private final StatusBoard status;
 
-    HostIntake(ControllerState state, Membership membership) {
+    HostIntake(ControllerState state) {
         this.term = state.term();
-        this.membership = membership;
         this.hosts = state.hosts();
         this.fleet = state.fleet();
         this.autoscaler = state.autoscaler();
@@ -34,7 +32,7 @@ final class HostIntake {
 
     /** Whether this part completed the host's report, which was then acknowledged. */
     boolean take(HostReport part, long nowMicros) {
-        Optional<HostReport> whole = membership.isHost(part.process()) ? hosts.whole(part) : Optional.empty();
+        Optional<HostReport> whole = fleet.isHost(part.process()) ? hosts.whole(part) : Optional.empty();
         whole.ifPresent(report -> takeWhole(report, nowMicros));
         return whole.isPresent();
     }
@@ -51,7 +49,7 @@ final class HostIntake {
 
     /** Whether the sender is a known host. */
     boolean take(HostMetrics message) {
-        boolean isHost = membership.isHost(message.process());
+        boolean isHost = fleet.isHost(message.process());
         if (isHost) {
             autoscaler.metrics().record(message);
             message.use().ifPresent(use -> fleet.hostUsed(message.process(), use));

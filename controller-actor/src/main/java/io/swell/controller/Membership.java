@@ -10,7 +10,6 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -26,7 +25,6 @@ final class Membership {
     private final RoutingBook routing;
     private final HostBook hosts;
     private final long introductionMicros;
-    private final Set<ProcessId> expectedHosts = new HashSet<>();
     private long introducedMicros;
 
     /** @param introduction how long a host has to answer an introduction before it is repeated */
@@ -48,8 +46,8 @@ final class Membership {
         if (joined.roles().contains(ControllerSingleton.ROLE)) {
             fleet.mayRunController(joined.process());
         }
-        if (joined.roles().contains(ClusterWatch.REPLICA_ROLE) && expectedHosts.add(joined.process())) {
-            fleet.hostsExpected(Set.copyOf(expectedHosts));
+        if (joined.roles().contains(ClusterWatch.REPLICA_ROLE)) {
+            fleet.hostsExpected(Set.of(joined.process()));
         }
     }
 
@@ -64,9 +62,6 @@ final class Membership {
         autoscaler.metrics().remove(process);
         hosts.remove(process);
         fleet.hostGone(process, nowMicros);
-        if (expectedHosts.remove(process)) {
-            fleet.hostsExpected(Set.copyOf(expectedHosts));
-        }
     }
 
     void reachable(ProcessId process, boolean isReachable) {
@@ -76,14 +71,6 @@ final class Membership {
         } else {
             fleet.hostUnreachable(process);
         }
-    }
-
-    /**
-     * Whether the process is a member that may run replicas. A report of any other may be the last one of a process
-     * that has left.
-     */
-    boolean isHost(ProcessId process) {
-        return expectedHosts.contains(process);
     }
 
     /** @param found all present replica hosts */

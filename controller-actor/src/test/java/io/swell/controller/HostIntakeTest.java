@@ -29,7 +29,7 @@ class HostIntakeTest {
     private final ControllerState state = BareController.state(KIT);
     private final Membership membership =
             new Membership(state, TestInbox.<ControllerCommand>create().getRef(), Duration.ofSeconds(1), 0);
-    private final HostIntake intake = new HostIntake(state, membership);
+    private final HostIntake intake = new HostIntake(state);
 
     @AfterAll
     static void stop() {

@@ -38,7 +38,10 @@ final class Hosts {
     private final long settledAtMicros;
     private NodeSupply supply = NodeSupply.NONE;
     private Map<String, Double> largest = Map.of();
+
+    /** The members that may run replicas; null until the first is named. */
     private @Nullable Set<ProcessId> expected;
+
     private boolean complete;
 
     /** @param settledAtMicros missing hosts are not waited for after this time */
@@ -47,7 +50,14 @@ final class Hosts {
     }
 
     void expect(Set<ProcessId> processes) {
-        expected = Set.copyOf(processes);
+        if (expected == null) {
+            expected = new HashSet<>();
+        }
+        processes.stream().filter(process -> !isGone(process)).forEach(expected::add);
+    }
+
+    boolean isExpected(ProcessId process) {
+        return expected != null && expected.contains(process);
     }
 
     /**
@@ -62,7 +72,7 @@ final class Hosts {
 
     /** Whether that holds now. If no host is known to be a member, it does once the time to wait has passed. */
     boolean haveAllReported() {
-        return expected == null ? complete : expected.stream().allMatch(this::isAccountedFor);
+        return expected == null ? complete : hosts.keySet().containsAll(expected);
     }
 
     /** Hosts that have reported or are expected to. */
@@ -161,6 +171,9 @@ final class Hosts {
     /** Removes a host, and returns it if it had reported. */
     @Nullable
     Host remove(ProcessId process) {
+        if (expected != null) {
+            expected.remove(process);
+        }
         unreachable.remove(process);
         mayRunController.remove(process);
         uses.remove(process);
@@ -230,10 +243,6 @@ final class Hosts {
     /** In order of process. */
     Collection<Host> all() {
         return hosts.values();
-    }
-
-    private boolean isAccountedFor(ProcessId process) {
-        return hosts.containsKey(process) || isGone(process);
     }
 
     private boolean isGone(ProcessId process) {

@@ -251,10 +251,15 @@ public final class ReplicaFleet {
         return FleetSnapshot.of(hosts, deployments.values(), needed, hasOwnReserve, latestMicros);
     }
 
-    /** Sets the processes that may have replicas. The fleet is complete once each has reported or is gone. */
+    /** Adds members that may have replicas, until {@link #hostGone}. The fleet is complete once each has reported. */
     public void hostsExpected(Set<ProcessId> processes) {
         hosts.expect(processes);
         settle();
+    }
+
+    /** Whether the process is a member that may run replicas. A report of any other may be the last one of a process that has left. */
+    public boolean isHost(ProcessId process) {
+        return hosts.isExpected(process);
     }
 
     /**

@@ -127,6 +127,9 @@ final class PlayedController {
             if (now >= node.endsMicros) {
                 nodes.remove();
             } else if (now >= node.joinsMicros && !node.isEnding() && node.isDue(now)) {
+                if (!fleet.isHost(node.process)) {
+                    fleet.hostsExpected(Set.of(node.process));
+                }
                 hasNewsForPlanner |= node.isEmpty(); // it may be sealed or removed
                 node.advance(now).ifPresent(report -> fleet.hostReported(report, now));
             }
