@@ -133,7 +133,11 @@ public final class ControlLoop {
                         host);
             }
         } else if (operation instanceof ReplicaOperation.Drain drain) {
-            channel.send(new HostCommand.DrainReplica(state.term(), drain.replica(), drain.withoutDeadline()), host);
+            DeploymentConfig config = state.specs().config(drain.replica().deployment());
+            boolean awaitsCalls = config != null && config.drainAwaitsCalls();
+            channel.send(
+                    new HostCommand.DrainReplica(state.term(), drain.replica(), drain.withoutDeadline(), awaitsCalls),
+                    host);
         } else if (operation instanceof ReplicaOperation.Stop stop) {
             channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);
         }

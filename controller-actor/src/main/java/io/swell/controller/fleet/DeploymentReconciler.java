@@ -311,7 +311,7 @@ final class DeploymentReconciler {
         if (workers.contains(replica.id().deployment())) {
             return new Draining(draining.orderDueMicros(), Micros.NEVER, draining.reason());
         }
-        // An earlier controller may have let it drain without a deadline.
+        // Its callers may still wait, or an earlier controller has let it drain without a deadline.
         return replica.host().node().drainsWithoutDeadline()
                 ? new Draining(
                         draining.orderDueMicros(), Micros.after(now, timing.orderTimeoutMicros()), draining.reason())

@@ -89,6 +89,11 @@ public final class HostedEntry {
         return living && phase == ReplicaPhase.RUNNING;
     }
 
+    /** Whether it has failed, or has asked to be replaced. */
+    boolean hasFlaw() {
+        return !detail.isEmpty();
+    }
+
     boolean isDrained() {
         return phase == ReplicaPhase.DRAINED;
     }

@@ -60,11 +60,11 @@ final class PoolMember {
     }
 
     HostNode toReport() {
+        boolean withoutDeadline = inventory.all().stream().anyMatch(HostedEntry::drainsWithoutDeadline);
         if (!hasPool()) {
-            return new HostNode("", "", false, false, 0, settings.zone(), settings.servesCallers());
+            return new HostNode("", "", false, withoutDeadline, 0, settings.zone(), settings.servesCallers());
         }
         reportedAtRisk = atRisk();
-        boolean withoutDeadline = inventory.all().stream().anyMatch(HostedEntry::drainsWithoutDeadline);
         return new HostNode(
                 settings.pool(),
                 settings.nodeId(),

@@ -254,15 +254,19 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {
-        boolean hasTime = order.withoutDeadline() && !departure.hasBegun();
-        inventory.find(order.replica()).ifPresent(hasTime ? this::drainWithoutDeadline : this::drain);
+        inventory.find(order.replica()).ifPresent(entry -> {
+            boolean hasTime = order.withoutDeadline() || (order.awaitsCalls() && !entry.hasFlaw());
+            if (!hasTime || departure.hasBegun()) {
+                drain(entry);
+            } else if (entry.drainWithoutDeadline()) {
+                entry.ref()
+                        .tell(
+                                order.withoutDeadline()
+                                        ? ReplicaActor.Order.DRAIN_WITHOUT_DEADLINE
+                                        : ReplicaActor.Order.DRAIN_AWAITING_CALLS);
+            }
+        });
         return reportChange(order.replica());
-    }
-
-    private void drainWithoutDeadline(HostedEntry entry) {
-        if (entry.drainWithoutDeadline()) {
-            entry.ref().tell(ReplicaActor.Order.DRAIN_WITHOUT_DEADLINE);
-        }
     }
 
     private Behavior<HostCommand> onSeal(SealHost order) {

@@ -6,6 +6,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
@@ -32,6 +33,12 @@ final class ActiveRequest extends WorkContext {
 
     Execute execute() {
         return execute;
+    }
+
+    /** Whether the call is neither cancelled nor past its timeout. A stream has no timeout, so that of its call counts. */
+    boolean isAwaited() {
+        return !isAbandoned()
+                && Duration.ofNanos(nanoTime.getAsLong() - begunNanos()).compareTo(execute.remaining()) < 0;
     }
 
     /** To be called before user code runs. */

@@ -37,6 +37,8 @@ public final class ReplicaActor {
         DRAIN,
         /** A later {@link #DRAIN} begins the deadline. */
         DRAIN_WITHOUT_DEADLINE,
+        /** The deadline is put off while a call is within its own timeout. A later {@link #DRAIN} begins an exact one. */
+        DRAIN_AWAITING_CALLS,
         STOP
     }
 
@@ -45,7 +47,8 @@ public final class ReplicaActor {
 
     private enum TimeIsOver implements ReplicaCommand.Local {
         UNTIL_NEXT_CHECK,
-        FOR_DRAINING
+        FOR_DRAINING,
+        FOR_DRAINING_UNLESS_AWAITED
     }
 
     record StartEnded(Outcome outcome) implements ReplicaCommand.Local {}
@@ -53,6 +56,9 @@ public final class ReplicaActor {
     private enum WorkIsIdle implements ReplicaCommand.Local {
         INSTANCE
     }
+
+    /** How often a replica that drains beyond its deadline checks whether callers still wait. */
+    private static final Duration AWAITED_INTERVAL = Duration.ofSeconds(1);
 
     private final ActorContext<ReplicaCommand> context;
     private final TimerScheduler<ReplicaCommand> timers;
@@ -159,6 +165,7 @@ public final class ReplicaActor {
                 .onMessage(StartEnded.class, this::onStartEnded)
                 .onMessageEquals(Order.DRAIN, () -> drainInTime(true))
                 .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(true))
+                .onMessageEquals(Order.DRAIN_AWAITING_CALLS, () -> drainAwaitingCalls(true))
                 .onAnyMessage(this::toWork)
                 .build();
     }
@@ -173,6 +180,7 @@ public final class ReplicaActor {
                 .onMessageEquals(TimeIsOver.UNTIL_NEXT_CHECK, this::check)
                 .onMessageEquals(Order.DRAIN, () -> drainInTime(false))
                 .onMessageEquals(Order.DRAIN_WITHOUT_DEADLINE, () -> drain(false))
+                .onMessageEquals(Order.DRAIN_AWAITING_CALLS, () -> drainAwaitingCalls(false))
                 .onAnyMessage(this::toWork)
                 .build();
     }
@@ -182,10 +190,10 @@ public final class ReplicaActor {
                 .onMessage(Execute.class, execute -> refuse(execute, true))
                 .onMessage(StartEnded.class, ended -> draining(false)) // whether it started or failed
                 .onMessageEquals(Order.DRAIN, this::beginDeadline)
-                .onMessageEquals(TimeIsOver.FOR_DRAINING, () -> {
-                    work.drainTimedOut();
-                    return reportIfDrained();
-                })
+                .onMessageEquals(TimeIsOver.FOR_DRAINING, this::onDeadline)
+                .onMessageEquals(
+                        TimeIsOver.FOR_DRAINING_UNLESS_AWAITED,
+                        () -> work.isAwaited() ? awaitCalls(AWAITED_INTERVAL) : onDeadline())
                 .onAnyMessage(message -> {
                     toWork(message);
                     return reportIfDrained();
@@ -248,6 +256,21 @@ public final class ReplicaActor {
     private Behavior<ReplicaCommand> beginDeadline() {
         timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
         return Behaviors.same();
+    }
+
+    private Behavior<ReplicaCommand> drainAwaitingCalls(boolean startPending) {
+        awaitCalls(gracefulShutdownTimeout);
+        return drain(startPending);
+    }
+
+    private Behavior<ReplicaCommand> awaitCalls(Duration time) {
+        timers.startSingleTimer(TimeIsOver.FOR_DRAINING, TimeIsOver.FOR_DRAINING_UNLESS_AWAITED, time);
+        return Behaviors.same();
+    }
+
+    private Behavior<ReplicaCommand> onDeadline() {
+        work.drainTimedOut();
+        return reportIfDrained();
     }
 
     private Behavior<ReplicaCommand> drain(boolean startPending) {

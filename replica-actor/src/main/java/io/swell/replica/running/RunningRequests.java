@@ -67,6 +67,10 @@ final class RunningRequests {
         return requests.isEmpty() && unsentAnswers == 0;
     }
 
+    boolean isAnyAwaited() {
+        return requests.values().stream().anyMatch(ActiveRequest::isAwaited);
+    }
+
     boolean hasUnsentAnswers() {
         return unsentAnswers > 0;
     }

@@ -342,6 +342,11 @@ final class ServedCalls implements Work {
     }
 
     @Override
+    public boolean isAwaited() {
+        return requests.isAnyAwaited();
+    }
+
+    @Override
     public void drainTimedOut() {
         failAll(
                 "did not finish it within graceful-shutdown-timeout, "

@@ -42,6 +42,11 @@ public interface Work {
     /** Whether a drain is complete. */
     boolean isIdle();
 
+    /** Whether a call that runs is neither cancelled nor past its timeout. */
+    default boolean isAwaited() {
+        return false;
+    }
+
     /** The drain has taken {@code graceful-shutdown-timeout}. */
     void drainTimedOut();
 

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.typesafe.config.ConfigRenderOptions;
 import io.swell.shared.config.hocon.ConfigSection;
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param routing retries, hedging and outliers
  * @param autoscaling a fixed number of replicas is an equal minimum and maximum
  * @param hosted false for a scale target, of which Swell only decides the size
+ * @param drainAwaitsCalls whether a downscale or update lets each call run until its own timeout; false if the user has set
+ *     {@code graceful-shutdown-timeout} or {@code longest-job}
  */
 public record DeploymentConfig(
         DeploymentId id,
@@ -36,7 +39,10 @@ public record DeploymentConfig(
         Optional<Duration> abandonedRequestTimeout,
         @JsonUnwrapped RoutingConfig routing,
         AutoscalingConfig autoscaling,
-        boolean hosted) {
+        boolean hosted,
+        @JsonIgnore boolean drainAwaitsCalls) {
+
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
 
     public DeploymentConfig {
         Require rules = new Require()
@@ -57,6 +63,34 @@ public record DeploymentConfig(
                         maxOngoingRequests,
                         "batch.max-size"));
         rules.orThrow();
+    }
+
+    /** A deployment whose {@code gracefulShutdownTimeout} is exact, unless it is the default. */
+    public DeploymentConfig(
+            DeploymentId id,
+            String handler,
+            String handlerConfig,
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            Optional<Duration> abandonedRequestTimeout,
+            RoutingConfig routing,
+            AutoscalingConfig autoscaling,
+            boolean hosted) {
+        this(
+                id,
+                handler,
+                handlerConfig,
+                maxOngoingRequests,
+                maxQueuedRequests,
+                resources,
+                gracefulShutdownTimeout,
+                abandonedRequestTimeout,
+                routing,
+                autoscaling,
+                hosted,
+                gracefulShutdownTimeout.equals(DEFAULT_GRACE));
     }
 
     /** A hosted deployment with the default routing. */
@@ -119,7 +153,8 @@ public record DeploymentConfig(
                 abandonedRequestTimeout,
                 routing,
                 autoscaling,
-                hosted);
+                hosted,
+                drainAwaitsCalls);
     }
 
     /** The same with another policy. */
@@ -140,7 +175,8 @@ public record DeploymentConfig(
                 abandonedRequestTimeout,
                 routing,
                 other,
-                hosted);
+                hosted,
+                drainAwaitsCalls);
     }
 
     /**
@@ -154,6 +190,9 @@ public record DeploymentConfig(
         AutoscalingConfig autoscaling =
                 section.part(AutoscalingConfig.read(section.section("autoscaling")), AutoscalingConfig.STAND_IN);
         RoutingConfig routing = section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT);
+        Duration grace = section.duration("graceful-shutdown-timeout");
+        // The value counts too, since a user's library may have a reference.conf of its own.
+        boolean isGraceUnset = section.isFromReference("graceful-shutdown-timeout") && grace.equals(DEFAULT_GRACE);
         return section.build(() -> new DeploymentConfig(
                 id,
                 section.text("handler"),
@@ -161,10 +200,11 @@ public record DeploymentConfig(
                 section.wholeNumber("max-ongoing-requests"),
                 section.wholeNumber("max-queued-requests"),
                 resources,
-                section.duration("graceful-shutdown-timeout"),
+                grace,
                 section.optionalDuration("abandoned-request-timeout"),
                 routing,
                 autoscaling,
-                section.read("hosted", ValueType.TRUTH)));
+                section.read("hosted", ValueType.TRUTH),
+                isGraceUnset));
     }
 }

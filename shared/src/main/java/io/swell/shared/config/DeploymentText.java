@@ -213,6 +213,9 @@ public final class DeploymentText {
     private static Map<String, Object> values(DeploymentConfig config) {
         Map<String, Object> values = JSON.convertValue(config, new TypeReference<>() {});
         values.remove("id");
+        if (config.drainAwaitsCalls()) {
+            values.remove("graceful-shutdown-timeout"); // once it is written, even the default value is exact
+        }
         values.put("handler-config", parse(config.handlerConfig()).unwrapped());
         return values;
     }

@@ -162,7 +162,8 @@ final class DeploymentsReader {
                 first(config.abandonedRequestTimeout()),
                 first(config.routing()),
                 first(config.autoscaling()),
-                config.hosted());
+                config.hosted(),
+                config.drainAwaitsCalls());
     }
 
     @SuppressWarnings("unchecked") // equal parts have the same type

@@ -27,12 +27,18 @@ public sealed interface HostCommand {
      * Finish running requests, and accept no new ones.
      *
      * @param withoutDeadline whether {@code graceful-shutdown-timeout} begins only if the node has to end
+     * @param awaitsCalls whether each call may run until its own timeout, even beyond {@code graceful-shutdown-timeout}
      */
-    record DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline) implements HostCommand, WireMessage {
+    record DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline, boolean awaitsCalls)
+            implements HostCommand, WireMessage {
 
         /** Within {@code graceful-shutdown-timeout}. */
         public DrainReplica(Term term, ReplicaId replica) {
             this(term, replica, false);
+        }
+
+        public DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline) {
+            this(term, replica, withoutDeadline, false);
         }
     }
 

@@ -208,4 +208,23 @@ class DeploymentTextTest {
                                 Stream.of("3", "0.5", "7s", "true", "false", "min", "[{ replicas = 9, period = 20s }]"))
                         .toList();
     }
+
+    @Test
+    void aWrittenDrainTimeoutIsExactEvenWithTheDefaultValue() {
+        for (String written : List.of(
+                "",
+                "swell.longest-job = 20s",
+                "swell.deployment-defaults.graceful-shutdown-timeout = 20s",
+                "swell.deployments.echo.graceful-shutdown-timeout = 20s",
+                "swell.deployments.echo.graceful-shutdown-timeout = 1s")) {
+            DeploymentConfig config = SwellSettings.fromConfig(
+                            ConfigFactory.load(ConfigFactory.parseString("swell.deployments.echo {}\n" + written)
+                                    .withFallback(ConfigFactory.defaultReferenceUnresolved())))
+                    .deployments()
+                    .get(0);
+
+            assertThat(config.drainAwaitsCalls()).as(written).isEqualTo(written.isEmpty());
+            assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
+        }
+    }
 }

@@ -95,7 +95,7 @@ class WireRoundTripTest {
             Map.entry(ControllerCommand.OfferBacklog.class, List.of("replicas")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
             Map.entry(ControllerCommand.HostReport.class, List.of("node")),
-            Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline")),
+            Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline", "awaitsCalls")),
             Map.entry(ChangeAnswer.class, List.of("storage")),
             Map.entry(SeedCommand.AskCluster.class, List.of("founded", "standing")),
             Map.entry(SeedCommand.TellCluster.class, List.of("founded", "standing")));
@@ -204,7 +204,7 @@ class WireRoundTripTest {
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
                         prefix + "HostCommand$StartReplica[term, replica, spec]",
-                        prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline]",
+                        prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline, awaitsCalls]",
                         prefix + "HostCommand$SealHost[term, staysReady]",
                         prefix + "HostCommand$StopReplica[term, replica]",
                         prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",

@@ -75,7 +75,7 @@ final class PlayedNode {
                 known.phase = ReplicaPhase.DRAINING;
             }
             if (order instanceof ReplicaOperation.Drain drain && known.phase != ReplicaPhase.STARTING) {
-                known.drainsWithoutDeadline = drain.withoutDeadline();
+                known.drainsWithoutDeadline = drain.withoutDeadline() || deployment.config.drainAwaitsCalls();
             } else {
                 replicas.remove(order.replica());
             }

@@ -112,6 +112,11 @@ public final class ConfigSection {
         return Optional.ofNullable(effective.get(key));
     }
 
+    /** Whether the key's value comes from a {@code reference.conf}, directly or by a substitution. */
+    public boolean isFromReference(String key) {
+        return value(key).filter(value -> Origins.isReference(value.origin())).isPresent();
+    }
+
     /** The object under the key. If there is none, that is reported, and the returned section reports nothing. */
     public ConfigSection section(String key) {
         Optional<ConfigValue> value = value(key);

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
  * @param pool empty for none
  * @param id under which the pool's provider lists the node
  * @param sealed whether the host is empty and refuses all starts, for ever
- * @param drainsWithoutDeadline whether one of its replicas does; a new controller must not end it
+ * @param drainsWithoutDeadline whether one of its replicas may drain beyond {@code graceful-shutdown-timeout}; the controller must not end it
  * @param requestsAtRisk requests in progress that the end of the node might cut off, at its replicas or on their way through it;
  *     reported when it halves or doubles
  * @param zone empty for none
