@@ -279,6 +279,7 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Akka's timeouts of 3 to 10 s are too short on a busy machine. Only failing tests wait this long. -->
           <systemPropertyVariables>
+            <tests>${tests}</tests>
             <akka.actor.creation-timeout>60s</akka.actor.creation-timeout>
             <akka.logger-startup-timeout>60s</akka.logger-startup-timeout>
             <akka.actor.testkit.typed.single-expect-default>20s</akka.actor.testkit.typed.single-expect-default>
@@ -296,6 +297,7 @@
           <includesFile>${test.list}</includesFile>
           <excludes><exclude>**/*Test, **/*$*</exclude></excludes>
           <trimStackTrace>false</trimStackTrace>
+          <systemPropertyVariables><tests>${tests}</tests></systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
@@ -379,10 +381,8 @@
 
   <profiles>
     <profile>
+      <!-- Error Prone, NullAway and all warnings of the compiler. They take minutes, so only CI and a release name this profile. -->
       <id>strict</id>
-      <activation>
-        <property><name>!skipTests</name></property>
-      </activation>
       <build>
         <plugins>
           <plugin>

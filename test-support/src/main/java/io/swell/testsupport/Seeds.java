@@ -2,17 +2,28 @@ package io.swell.testsupport;
 
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
-/** Runs a property with many random inputs. The seeds are fixed, so that every run has the same result. */
+/**
+ * Runs a property with many random inputs. The seeds are fixed, so that every run has the same result. Only a tenth of them
+ * runs, unless Maven has the profile {@code full} or {@code release}. {@code -Dseeds=N} runs exactly N.
+ */
 public final class Seeds {
 
     private Seeds() {}
 
     /** Checks the property with the seeds from 1 to {@code tries}. A failure names its seed. */
     public static void check(int tries, Consumer<SplittableRandom> property) {
-        for (int seed = 1; seed <= tries; seed++) {
+        check(1, tries, seed -> property.accept(new SplittableRandom(seed)));
+    }
+
+    /** The same for a property that takes the seed itself. */
+    public static void check(long first, int tries, LongConsumer property) {
+        boolean isQuick = System.getProperty("tests", "quick").equals("quick");
+        int count = Integer.getInteger("seeds", isQuick ? (tries + 9) / 10 : tries);
+        for (long seed = first; seed < first + count; seed++) {
             try {
-                property.accept(new SplittableRandom(seed));
+                property.accept(seed);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }

@@ -2,10 +2,8 @@ package io.swell.controller.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
+import io.swell.testsupport.Seeds;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fleet keeps the {@link Invariants} during a minute of random faults, and reaches its targets once they end. */
 final class FleetSimulationTest {
@@ -14,13 +12,12 @@ final class FleetSimulationTest {
     private static final int CALM_STEPS = 50;
     private static final int MOST_STEPS_TO_SETTLE = 3_000;
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, 400);
+    @Test
+    void reachesTheTargetWithoutBreakingARule() {
+        Seeds.check(1, 400, FleetSimulationTest::play);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void reachesTheTargetWithoutBreakingARule(long seed) {
+    private static void play(long seed) {
         SimulatedCluster cluster = new SimulatedCluster(seed);
         try {
             for (int i = 0; i < FAULTY_STEPS; i++) {
@@ -34,7 +31,7 @@ final class FleetSimulationTest {
             }
             cluster.invariants.checkQuiet();
         } catch (AssertionError | RuntimeException failure) {
-            throw new AssertionError("seed " + seed + " " + cluster, failure);
+            throw new AssertionError(cluster.toString(), failure);
         }
     }
 

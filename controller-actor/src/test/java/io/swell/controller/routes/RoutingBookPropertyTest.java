@@ -2,6 +2,7 @@ package io.swell.controller.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.testsupport.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -22,47 +23,36 @@ class RoutingBookPropertyTest {
 
     @Test
     void interestedProcessesHoldThePublishedRoutesOnceFaultsEnd() {
-        long updates = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.check(0, SEEDS, seed -> {
             RoutingRun run = new RoutingRun(SCENE, seed, true, 4, 6, 200);
-            finish(run, seed);
-            updates += run.sent;
-        }
-        System.out.println("routing book: seeds 0 to " + (SEEDS - 1) + ", " + updates + " updates");
+            finish(run);
+        });
     }
 
     /** Enough routes to use up the send window, to fill parts and to split a list into several pieces. */
     @Test
     void deliversManyRoutesWithinItsLimitsIfMessagesAreLost() {
-        long updates = 0;
-        for (long seed = 0; seed < SEEDS_WITH_MANY_ROUTES; seed++) {
+        Seeds.check(0, SEEDS_WITH_MANY_ROUTES, seed -> {
             RoutingRun run = new RoutingRun(SCENE, seed, true, 1_500, 40, 400);
             run.giveAllHandlesToEveryProcess();
-            finish(run, seed);
-            updates += run.sent;
+            finish(run);
             assertThat(run.mostUnderWay).as("under way, seed %d", seed).isGreaterThan(200_000);
-        }
-        System.out.println(
-                "routing book: many routes, seeds 0 to " + (SEEDS_WITH_MANY_ROUTES - 1) + ", " + updates + " updates");
+        });
     }
 
     @Test
     void sendsNoListTwiceIfNoMessageIsLost() {
-        for (long seed = 0; seed < SEEDS / 2; seed++) {
+        Seeds.check(0, SEEDS / 2, seed -> {
             RoutingRun run = new RoutingRun(SCENE, seed, false, 4, 6, 200);
-            finish(run, seed);
+            finish(run);
             assertThat(run.complete).as("complete updates, seed %d", seed).isLessThanOrEqualTo(RoutingRun.PROCESSES);
             assertThat(run.lists).as("whole lists, seed %d", seed).isLessThanOrEqualTo(run.begunInterests);
-        }
+        });
     }
 
-    private static void finish(RoutingRun run, long seed) {
-        try {
-            run.go();
-            run.endFaults();
-            run.requirePublishedRoutes();
-        } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-        }
+    private static void finish(RoutingRun run) {
+        run.go();
+        run.endFaults();
+        run.requirePublishedRoutes();
     }
 }

@@ -58,7 +58,6 @@ final class RoutingRun {
     private long reports;
     private long deliveries;
     private long now;
-    long sent;
     int complete;
     int lists;
     int begunInterests;
@@ -222,7 +221,6 @@ final class RoutingRun {
                 .orElseThrow();
         RoutingUpdate update = outgoing.update();
         List<DeploymentRoutes> says = scene.read(update);
-        sent++;
         complete += update.complete() ? 1 : 0;
         for (DeploymentRoutes routes : says) {
             assertThat(routes.availability() == Availability.UNKNOWN

@@ -31,7 +31,7 @@ class PartitionSimulationTest {
 
     @Test
     void noMachineOfTheMajorityIsEndedAndOneClusterIsLeft() {
-        Seeds.check(Integer.getInteger("partitions.seeds", 200), random -> {
+        Seeds.check(200, random -> {
             World world = new World(random, true).play();
 
             assertThat(world.wronglyEnded)

@@ -10,6 +10,7 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.testsupport.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class MetricsPathSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("swell.simulation.seeds", 1_200);
+    private static final int SEEDS = 1_200;
 
     /** Artery's default maximum frame. */
     private static final int FRAME_BYTES = 256 * 1_024;
@@ -36,39 +37,26 @@ class MetricsPathSimulationTest {
 
     @Test
     void theControllersTotalsAreExactOnceTheFaultsAreOver() {
-        long messages = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        Seeds.check(0, SEEDS, seed -> {
             ReportingCluster cluster = new ReportingCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
-            try {
-                cluster.runWithFaults();
-                cluster.becomeQuiet();
-                cluster.totalsEqualTheTruth();
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-            messages += cluster.messages();
-        }
-        System.out.println("metrics path simulation: seeds 0 to " + (SEEDS - 1) + ", " + messages + " reports");
+            cluster.runWithFaults();
+            cluster.becomeQuiet();
+            cluster.totalsEqualTheTruth();
+        });
     }
 
     @Test
     void withoutCrashesTheControllersLoadIntegralsAreExact() {
-        for (long seed = 0; seed < SEEDS / 4; seed++) {
+        Seeds.check(0, SEEDS / 4, seed -> {
             ReportingCluster cluster = new ReportingCluster(seed, MetricsPathSimulationTest::staysBelowTheFrame);
-            try {
-                cluster.withoutCrashes();
-                cluster.becomeQuiet();
-                long offset = cluster.integralError();
-                cluster.runWithFaults();
-                cluster.finishAllRequests();
-                cluster.becomeQuiet();
-                assertThat(cluster.integralError())
-                        .as("error added under faults")
-                        .isEqualTo(offset);
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
+            cluster.withoutCrashes();
+            cluster.becomeQuiet();
+            long offset = cluster.integralError();
+            cluster.runWithFaults();
+            cluster.finishAllRequests();
+            cluster.becomeQuiet();
+            assertThat(cluster.integralError()).as("error added under faults").isEqualTo(offset);
+        });
     }
 
     @Test

@@ -53,7 +53,6 @@ final class ReportingCluster {
     private long now;
     private long order;
     private long nextUid = 1;
-    private long messages;
     private boolean faults;
     private boolean crashes = true;
 
@@ -73,10 +72,6 @@ final class ReportingCluster {
 
     void withoutCrashes() {
         crashes = false;
-    }
-
-    long messages() {
-        return messages;
     }
 
     /** Half a minute of traffic over a bad channel. */
@@ -231,7 +226,6 @@ final class ReportingCluster {
     private void pushAll() {
         for (SimulatedProcess process : alive.values()) {
             for (MetricsReport part : process.push(now)) {
-                messages++;
                 onSend.accept(part);
                 send(process, () -> receive(process, part));
             }
