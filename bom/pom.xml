@@ -22,15 +22,15 @@
     <akka.version>2.8.5</akka.version>
     <akka-bom.version>${akka.version}</akka-bom.version>
     <akka-http.version>10.5.3</akka-http.version>
-    <!-- The last one that is wholly served, and Apache-2.0 as well by now; its nodes find each other without seed nodes. -->
+    <!-- Lets nodes find each other without seed nodes. This version is tested, and has the licence Apache-2.0. -->
     <akka-management.version>1.4.0</akka-management.version>
     <!-- The build for Pekko has these in place of those above. -->
     <pekko.version>1.7.1</pekko.version>
-    <!-- The last Pekko whose BOM and test kit are served. -->
+    <!-- The version of Pekko's BOM and test kit, with which the tests run. -Dpekko-bom.version chooses another. -->
     <pekko-bom.version>1.7.0</pekko-bom.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
-    <!-- For modules with discovery, such as `swell node`: all parts of Pekko must have one version, and discovery is served up to these. -->
+    <!-- Modules with discovery, such as `swell node`, are tested with these. -Dpekko-node.version chooses another for all parts of Pekko. -->
     <pekko-node.version>1.2.1</pekko-node.version>
     <pekko-node-http.version>1.3.0</pekko-node-http.version>
     <jackson.version>2.23.1</jackson.version>

@@ -39,7 +39,7 @@
       <artifactId>pekko-http-core_3</artifactId>
       <version>1.3.0</version>
     </dependency>
-    <!-- In your service, take pekko-serialization-jackson_3 without exclusions. This build could not get it. -->
+    <!-- In your service, take pekko-serialization-jackson_3 without exclusions. Only the combination below is tested. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-serialization-jackson_2.13</artifactId>
