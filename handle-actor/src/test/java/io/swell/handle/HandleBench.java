@@ -98,8 +98,9 @@ final class HandleBench implements AutoCloseable {
         return replicas.computeIfAbsent(name, n -> kit.createTestProbe(n));
     }
 
+    /** Replicas whose names have the same letters are on one node. */
     ReplicaLoad loadOf(String name) {
-        return loads.computeIfAbsent(name, n -> new ReplicaLoad(id(n)));
+        return loads.computeIfAbsent(name, n -> new ReplicaLoad(id(n), n.replaceAll("[0-9]", "")));
     }
 
     static ReplicaId id(String name) {

@@ -12,6 +12,7 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
@@ -198,7 +199,7 @@ class RetriedCallsTest {
     }
 
     @Test
-    void aCallThatHasLostTwoNodesLeavesTheLastOneAlone() {
+    void aCallThatHasLostTwoReplicasLeavesTheLastOneAlone() {
         atFirstOfTwo(IDEMPOTENT, CallChain.NONE);
         bench.end(handle, "r1");
         bench.executed("r2", "a");
@@ -206,6 +207,32 @@ class RetriedCallsTest {
         bench.end(handle, "r2");
 
         assertThat(bench.load(handle).queued()).isOne();
+    }
+
+    @Test
+    void aCallThatHasLostTwoNodesFailsRatherThanReachTheLastNode() {
+        loseTwoNodes("s1", "t1", "t2");
+
+        bench.caller.expectMessageClass(RequestOutcome.ReplicaDied.class);
+    }
+
+    @Test
+    void aCallThatHasLostTwoNodesLeavesAllReplicasOfOneNodeAlone() {
+        loseTwoNodes("s1", "t1", "t2", "t3", "t4", "t5", "t6", "u1");
+
+        bench.executed("u1", "a");
+    }
+
+    private void loseTwoNodes(String... replicasAtTheSecondLoss) {
+        bench.setRouting(IDEMPOTENT);
+        bench.route(handle, "r1");
+        bench.call(handle, "a");
+        bench.executed("r1", "a");
+        bench.route(handle, "r1", "s1");
+        bench.end(handle, "r1");
+        bench.executed("s1", "a");
+        bench.route(handle, replicasAtTheSecondLoss);
+        bench.end(handle, "s1");
     }
 
     private void crash(Execute execute) {

@@ -17,7 +17,8 @@ final class KnownReplica {
 
     KnownReplica(ReplicaAddress address, boolean reachable) {
         this.ref = address.ref();
-        this.load = new ReplicaLoad(address.replica());
+        this.load = new ReplicaLoad(
+                address.replica(), ref.path().address().toString().intern());
         load.setReachable(reachable);
     }
 

@@ -147,6 +147,12 @@ public final class Attempt {
         return replica != null;
     }
 
+    /** The node on which its request runs or has run; null for none. */
+    @Nullable
+    String ranOn() {
+        return replica != null && (failure == null || failure.begun()) ? replica.node() : null;
+    }
+
     boolean isAt(ReplicaLoad other) {
         return replica == other;
     }

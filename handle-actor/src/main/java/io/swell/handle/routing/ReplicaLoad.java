@@ -28,6 +28,7 @@ public final class ReplicaLoad {
     final AtomicInteger keyedCalls = new AtomicInteger();
 
     private final ReplicaId replica;
+    private final String node;
     private final AtomicInteger reserved = new AtomicInteger();
     private final ReplicaScore score = new ReplicaScore();
     private final ReplicaPause pause = new ReplicaPause();
@@ -42,13 +43,24 @@ public final class ReplicaLoad {
     /** Handles with attempts that are parked for this replica. */
     private volatile Set<WaitingLine.Waiter> parked = Set.of();
 
+    /** Of a replica in this process. */
     public ReplicaLoad(ReplicaId replica) {
+        this(replica, "");
+    }
+
+    /** @param node the same for all replicas of one JVM */
+    public ReplicaLoad(ReplicaId replica, String node) {
+        this.node = node;
         this.replica = replica;
         this.nameHash = KeyedChoice.hash(replica.suffix());
     }
 
     public ReplicaId replica() {
         return replica;
+    }
+
+    String node() {
+        return node;
     }
 
     /** Requests of this process at the replica. */

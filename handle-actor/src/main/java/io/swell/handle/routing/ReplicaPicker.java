@@ -37,6 +37,9 @@ final class ReplicaPicker {
     /** The replica that all {@linkplain RetryPolicy#isSuspect suspect} calls leave alone; null for other calls. */
     private final @Nullable ReplicaLoad spared;
 
+    /** Its node, if the call leaves that alone too. */
+    private final @Nullable String sparedNode;
+
     private ReplicaPicker(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
         this.running = running;
         this.call = call;
@@ -50,6 +53,7 @@ final class ReplicaPicker {
                         .min(Comparator.comparing(replica -> replica.replica().toString()))
                         .orElse(null)
                 : null;
+        this.sparedNode = spared != null && RetryPolicy.mayEndNodes(call) ? spared.node() : null;
     }
 
     /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
@@ -121,7 +125,7 @@ final class ReplicaPicker {
     }
 
     private boolean mayUse(ReplicaLoad replica) {
-        return replica != spared && !call.hasTried(replica);
+        return replica != spared && !replica.node().equals(sparedNode) && !call.hasTried(replica);
     }
 
     private boolean fits(ReplicaLoad replica) {

@@ -6,6 +6,7 @@ import io.swell.handle.statistics.RetryBudget;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a call may have another attempt, apart from the {@link RetryBudget}. */
@@ -50,6 +51,15 @@ final class RetryPolicy {
         if (!isIdempotent(call, running) || call.runs() >= MOST_RUNS) {
             return false;
         }
+        if (mayEndNodes(call)) {
+            // It does not wait for a second node: that would be the replacement on which the lost neighbours have just
+            // started.
+            return running.workingFor(call, nowNanos)
+                            .map(ReplicaLoad::node)
+                            .distinct()
+                            .count()
+                    > 1;
+        }
         boolean wouldBeSuspect = call.sawCrash() || call.runs() + 1 == MOST_RUNS;
         return !wouldBeSuspect || running.workingFor(call, nowNanos).findAny().isPresent();
     }
@@ -60,6 +70,17 @@ final class RetryPolicy {
      */
     static boolean isSuspect(Call call) {
         return call.isRepeated() && (call.sawCrash() || call.runs() >= MOST_RUNS);
+    }
+
+    /** Whether the call has run on two nodes, and no JVM has lived to report a crash. It then leaves a whole node alone. */
+    static boolean mayEndNodes(Call call) {
+        return !call.sawCrash()
+                && call.attempts()
+                                .map(Attempt::ranOn)
+                                .filter(Objects::nonNull)
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     /** Whether a hedge would leave a free slot at a replica that has no attempt of the call. */
