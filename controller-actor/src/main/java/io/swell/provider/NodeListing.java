@@ -1,8 +1,10 @@
 package io.swell.provider;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The nodes of a pool, as its provider knows them.
@@ -18,6 +20,7 @@ import java.util.Optional;
  *     nothing. Meanwhile Swell adds nodes as usual, and removes none
  * @param gracePeriod how long the platform waits between telling a node to end and killing it; empty if unknown. Swell warns if a
  *     node may need longer
+ * @param exits how the processes of nodes have ended lately, if the platform knows; also of nodes that are no longer listed
  */
 public record NodeListing(
         int ordered,
@@ -27,7 +30,8 @@ public record NodeListing(
         int minimum,
         int maximum,
         String rollout,
-        Optional<Duration> gracePeriod) {
+        Optional<Duration> gracePeriod,
+        List<Exit> exits) {
 
     public static final int NO_MAXIMUM = Integer.MAX_VALUE;
 
@@ -40,6 +44,20 @@ public record NodeListing(
                     "minimum must be from 0 to the maximum of " + maximum + ", was: " + minimum);
         }
         nodes = List.copyOf(nodes);
+        exits = List.copyOf(exits);
+    }
+
+    /** Of a platform that does not know how processes have ended. */
+    public NodeListing(
+            int ordered,
+            List<Node> nodes,
+            String problem,
+            String managedBy,
+            int minimum,
+            int maximum,
+            String rollout,
+            Optional<Duration> gracePeriod) {
+        this(ordered, nodes, problem, managedBy, minimum, maximum, rollout, gracePeriod, List.of());
     }
 
     /** Of a platform that replaces no nodes by itself. */
@@ -55,6 +73,30 @@ public record NodeListing(
     /** Of a pool without a problem. */
     public NodeListing(int ordered, List<Node> nodes) {
         this(ordered, nodes, "", "");
+    }
+
+    /** The same listing with these exits. */
+    public NodeListing withExits(List<Exit> latest) {
+        return new NodeListing(ordered, nodes, problem, managedBy, minimum, maximum, rollout, gracePeriod, latest);
+    }
+
+    /**
+     * The end of a node's process. It may be listed any number of times, and counts once.
+     *
+     * @param node the node's id
+     * @param at tells two exits of one node apart
+     * @param code the exit code; 128 plus its number for a signal
+     * @param isOutOfMemory whether the platform killed the process for exceeding its memory limit
+     */
+    public record Exit(String node, Instant at, int code, boolean isOutOfMemory) {
+
+        /** Success; SIGHUP, SIGINT, SIGKILL and SIGTERM; and Akka's code for a node that the cluster has removed. */
+        private static final Set<Integer> NO_CRASH = Set.of(0, 129, 130, 137, 143, 255, -1);
+
+        /** Whether the cause was inside the process. Only such an exit is evidence against a deployment. */
+        public boolean isCrash() {
+            return isOutOfMemory || !NO_CRASH.contains(code);
+        }
     }
 
     /**

@@ -48,6 +48,11 @@ final class ChildProcess {
         return process.isAlive();
     }
 
+    /** Only after it has ended. */
+    int exitCode() {
+        return process.exitValue();
+    }
+
     /** Why it has ended. Can be read once. */
     String cause() {
         String code = "the process ended with exit code " + process.exitValue();

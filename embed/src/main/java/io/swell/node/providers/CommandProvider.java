@@ -1,6 +1,7 @@
 package io.swell.node.providers;
 
 import io.swell.provider.NodeListing;
+import io.swell.provider.NodeListing.Exit;
 import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,8 @@ public final class CommandProvider implements NodeProvider {
 
     /** An id becomes an argument of the program, so it must not look like an option. */
     private static final Pattern NODE = Pattern.compile("(?i)([^\\s-]\\S*)\\s+(starting|running|ending)(?:\\s+(.*))?");
+
+    private static final Pattern EXIT = Pattern.compile("(?i)(\\S+)\\s+(\\d{1,12})\\s+(\\d{1,3})(\\s+out-of-memory)?");
 
     private final String pool;
     private final List<String> program;
@@ -79,6 +83,7 @@ public final class CommandProvider implements NodeProvider {
         String managedBy = "";
         String rollout = "";
         Set<String> surge = new HashSet<>();
+        List<Exit> exits = new ArrayList<>();
         for (String line :
                 output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
             String[] words = line.split("\\s+", 2);
@@ -99,6 +104,7 @@ public final class CommandProvider implements NodeProvider {
                             node.group(1),
                             new Node(node.group(1), state, node.group(3) == null ? "" : shown(node.group(3))));
                 }
+                case "exit" -> exits.add(exit(rest, line));
                 case "problem" -> problem = shown(rest);
                 case "managed-by" -> managedBy = shown(rest);
                 case "rollout" -> rollout = rest.isEmpty() ? "the platform's rollout" : shown(rest);
@@ -106,7 +112,7 @@ public final class CommandProvider implements NodeProvider {
                 default ->
                     require(
                             false,
-                            "lines that begin with ordered, minimum, maximum, node, problem, managed-by, rollout, surge or grace-period",
+                            "lines that begin with ordered, minimum, maximum, node, exit, problem, managed-by, rollout, surge or grace-period",
                             line);
             }
         }
@@ -122,7 +128,17 @@ public final class CommandProvider implements NodeProvider {
         Optional<Duration> grace =
                 Optional.ofNullable(counts.get("grace-period")).map(Duration::ofSeconds);
         return new NodeListing(
-                ordered, List.copyOf(nodes.values()), problem, managedBy, minimum, maximum, rollout, grace);
+                ordered, List.copyOf(nodes.values()), problem, managedBy, minimum, maximum, rollout, grace, exits);
+    }
+
+    private static Exit exit(String words, String line) throws IOException {
+        Matcher exit = EXIT.matcher(words);
+        require(exit.matches(), "'exit ID UNIX-TIME CODE [out-of-memory]'", line);
+        return new Exit(
+                exit.group(1),
+                Instant.ofEpochSecond(Long.parseLong(exit.group(2))),
+                Integer.parseInt(exit.group(3)),
+                exit.group(4) != null);
     }
 
     private static void require(boolean holds, String rule, String was) throws IOException {

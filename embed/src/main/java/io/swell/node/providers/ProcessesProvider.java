@@ -10,6 +10,7 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.provider.NodeListing;
+import io.swell.provider.NodeListing.Exit;
 import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
@@ -20,7 +21,10 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.worker.Backoff;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,6 +52,8 @@ public final class ProcessesProvider implements NodeProvider {
     private static final Set<MemberStatus> LEAVING =
             Set.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
 
+    private static final int MOST_EXITS = 100;
+
     private record Settings(Optional<String> mainClass, List<String> arguments, List<String> javaOptions) {}
 
     private record Crash(String cause, long listedUntilNanos) {}
@@ -56,6 +62,7 @@ public final class ProcessesProvider implements NodeProvider {
     private final Settings settings;
     private final Map<String, ChildProcess> children = new LinkedHashMap<>();
     private final Map<String, Crash> crashes = new LinkedHashMap<>();
+    private final Deque<Exit> exits = new ArrayDeque<>();
     private final Set<String> joined = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
 
@@ -109,10 +116,11 @@ public final class ProcessesProvider implements NodeProvider {
         }
         crashes.forEach((id, crash) -> nodes.add(new Node(id, State.STARTING, crash.cause())));
         return new NodeListing(
-                (int) nodes.stream()
-                        .filter(node -> node.state() != State.ENDING)
-                        .count(),
-                nodes);
+                        (int) nodes.stream()
+                                .filter(node -> node.state() != State.ENDING)
+                                .count(),
+                        nodes)
+                .withExits(List.copyOf(exits));
     }
 
     private void noteChanges(Set<String> members) {
@@ -126,6 +134,10 @@ public final class ProcessesProvider implements NodeProvider {
                     crashesInRow = 0;
                 }
                 continue;
+            }
+            exits.add(new Exit(id, Instant.now(), child.getValue().exitCode(), false));
+            if (exits.size() > MOST_EXITS) {
+                exits.remove();
             }
             String cause = child.getValue().cause();
             if (!joined.remove(id) && !removed.contains(id)) {

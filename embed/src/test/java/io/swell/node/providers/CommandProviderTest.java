@@ -66,8 +66,27 @@ class CommandProviderTest {
         assertThat(listing.gracePeriod()).contains(Duration.ofSeconds(90));
     }
 
+    @Test
+    void onlyAnExitWithACauseInsideTheProcessIsACrash() throws IOException {
+        NodeListing listing = CommandProvider.parse(
+                """
+        ordered 0
+        exit aborted 1800000000 134
+        exit killed 1800000000 137
+        EXIT too-large 1800000000 137 Out-Of-Memory
+        exit terminated 1800000000 143
+        exit partitioned 1800000000 255
+        """);
+
+        assertThat(listing.exits())
+                .filteredOn(NodeListing.Exit::isCrash)
+                .extracting(NodeListing.Exit::node)
+                .containsExactly("aborted", "too-large");
+    }
+
     @ParameterizedTest
     @CsvSource({
+        "ordered 1;exit a 134, exit ID UNIX-TIME CODE",
         "ordered 1;surge a, for each 'surge ID'",
         "'', a line 'ordered N'",
         "node a running, a line 'ordered N'",

@@ -94,7 +94,8 @@ public final class KubernetesProvider implements NodeProvider {
                 0,
                 NodeListing.NO_MAXIMUM,
                 workload.rollsOut() ? "the rollout of Deployment " + settings.deployment() : "",
-                Optional.of(workload.gracePeriod()));
+                Optional.of(workload.gracePeriod()),
+                workload.pods().stream().flatMap(pod -> pod.exit().stream()).toList());
         removals.keySet()
                 .retainAll(
                         workload.rollsOut()

@@ -2,6 +2,8 @@ package io.swell.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.swell.provider.NodeListing.Exit;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,8 +15,17 @@ import java.util.Set;
  * @param runs whether all its containers run
  * @param isMarked whether it has the lowest deletion cost
  * @param problem why it does not run; empty if nothing is wrong
+ * @param exit the latest end of the node's container
  */
-record Pod(String name, String template, String created, Stage stage, boolean runs, boolean isMarked, String problem) {
+record Pod(
+        String name,
+        String template,
+        String created,
+        Stage stage,
+        boolean runs,
+        boolean isMarked,
+        String problem,
+        Optional<Exit> exit) {
 
     /** A ReplicaSet that shrinks deletes pods in this order, and within one stage those of the lowest deletion cost. */
     enum Stage {
@@ -49,7 +60,34 @@ record Pod(String name, String template, String created, Stage stage, boolean ru
                 stage,
                 stage.compareTo(Stage.UNREADY) >= 0 && runs(pod.at("/status/containerStatuses")),
                 pod.at("/metadata/annotations").path(DELETION_COST).asText().equals(LOWEST_COST),
-                stage == Stage.READY || stage == Stage.TERMINATING ? "" : problemOf(pod.path("status"))));
+                stage == Stage.READY || stage == Stage.TERMINATING ? "" : problemOf(pod.path("status")),
+                exitOf(pod)));
+    }
+
+    /** The node is the container that is given its id, or else the first one. The exit of a sidecar says nothing of it. */
+    private static Optional<Exit> exitOf(JsonNode pod) {
+        JsonNode node = pod.at("/spec/containers/0");
+        for (JsonNode container : pod.at("/spec/containers")) {
+            if (container.path("env").findValuesAsText("name").contains("SWELL_NODE_ID")) {
+                node = container;
+                break;
+            }
+        }
+        for (JsonNode container : pod.at("/status/containerStatuses")) {
+            JsonNode end = lastEnd(container);
+            if (container.path("name").equals(node.path("name")) && end.hasNonNull("finishedAt")) {
+                return Optional.of(new Exit(
+                        pod.at("/metadata/name").asText(),
+                        Instant.parse(end.path("finishedAt").asText()),
+                        end.path("exitCode").asInt(),
+                        end.path("reason").asText().equals("OOMKilled")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static JsonNode lastEnd(JsonNode container) {
+        return container.at(container.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
     }
 
     /** The condition of this type in the status of a pod or Deployment; missing if there is none. */
@@ -101,8 +139,7 @@ record Pod(String name, String template, String created, Stage stage, boolean ru
         if (!NORMAL_WAITS.contains(reason) && !reason.equals("CrashLoopBackOff")) {
             return reasonOf(waiting);
         }
-        JsonNode end =
-                container.at(container.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
+        JsonNode end = lastEnd(container);
         if (end.isMissingNode()) {
             return "";
         }
