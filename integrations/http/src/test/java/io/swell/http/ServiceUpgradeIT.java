@@ -56,6 +56,19 @@ class ServiceUpgradeIT {
         }
     }
 
+    public static class Payment {
+        int cents;
+    }
+
+    public static final class Refund extends Payment {
+        String reason = "";
+
+        @Override
+        public String toString() {
+            return "refund of " + cents + " for " + reason;
+        }
+    }
+
     public interface Shop {
         Receipt buy(Order order) throws SoldOut;
 
@@ -73,16 +86,12 @@ class ServiceUpgradeIT {
         Source<Receipt, NotUsed> receipts(Order order);
 
         String tenant();
-    }
 
-    /** What the released version lacks; only nodes of the present one load this class. */
-    private static final class Tenants {
-        static void addTo(NodeBuilder node) {
-            node.interceptCalls(call -> call.putBaggage("tenant", "acme"));
-        }
-
-        static String current() {
-            return RequestContext.current().orElseThrow().baggage().getOrDefault("tenant", "none");
+        default List<Payment> payments() {
+            Refund refund = new Refund();
+            refund.cents = 5;
+            refund.reason = "broken";
+            return List.of(refund);
         }
     }
 
@@ -114,16 +123,15 @@ class ServiceUpgradeIT {
 
         @Override
         public String tenant() {
-            return name.startsWith("new") ? Tenants.current() : "none";
+            return RequestContext.current().orElseThrow().baggage().getOrDefault("tenant", "none");
         }
 
         /** Takes the node's name and its configuration. */
         public static void main(String[] arguments) throws Exception {
             NodeBuilder node = EchoedValues.register(Swell.node(ConfigFactory.parseString(arguments[1])))
+                    .values(types -> types.accept(Refund.class))
                     .service("shop", Shop.class, replica -> new ShopNode(arguments[0]));
-            if (arguments[0].startsWith("new")) {
-                Tenants.addTo(node);
-            }
+            node.interceptCalls(call -> call.putBaggage("tenant", "acme"));
             Swell swell = node.start();
             System.out.println("url=" + swell.http().orElseThrow());
             Shop shop = swell.client("shop", Shop.class);
@@ -147,8 +155,8 @@ class ServiceUpgradeIT {
                     .runWith(Sink.seq(), swell.system())
                     .toCompletableFuture()
                     .get(LONG.toSeconds(), TimeUnit.SECONDS);
-            return "stream %s, tenant %s, differences %s"
-                    .formatted(streamed, shop.tenant(), EchoedValues.differences(swell));
+            return "stream %s, tenant %s, %s, differences %s"
+                    .formatted(streamed, shop.tenant(), shop.payments().get(0), EchoedValues.differences(swell));
         }
 
         private static String call(Shop shop, Swell swell) throws Exception {
@@ -191,12 +199,10 @@ class ServiceUpgradeIT {
                 List.of(start("old-caller", "handle", released), start("new-caller", "handle", present));
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("old-host");
-            assertValuesArrive(caller, "none");
+            assertValuesArrive(caller);
         }
 
-        HttpResponse<String> tooEarly = upload(callers.get(1));
-        assertThat(tooEarly.statusCode()).as(tooEarly.body()).isEqualTo(415);
-        assertThat(tooEarly.body()).contains("upgrade them");
+        assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
 
         ForkedJvm newHost = start("new-host", "controller, handle, replica", present);
         callInAllWays(newHost);
@@ -213,19 +219,19 @@ class ServiceUpgradeIT {
             assertThat(callInAllWays(caller)).isEqualTo("new-host");
         }
         assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
-        assertValuesArrive(callers.get(0), "none");
-        assertValuesArrive(callers.get(1), "acme");
+        callers.forEach(ServiceUpgradeIT::assertValuesArrive);
         for (ForkedJvm node : nodes) {
             assertThat(node.output().all()).noneMatch(line -> line.contains("Failed to deserialize"));
         }
     }
 
     /** Between two nodes of the released version, this shows that the values arrived whole before. */
-    private static void assertValuesArrive(ForkedJvm caller, String tenant) {
+    private static void assertValuesArrive(ForkedJvm caller) {
         int from = caller.output().position();
         caller.send("values");
         assertThat(caller.output().awaitFrom(from, "its values", LONG, line -> line.startsWith("java: ")))
-                .isEqualTo("java: stream [same order true, failed], tenant " + tenant + ", differences []");
+                .isEqualTo(
+                        "java: stream [same order true, failed], tenant acme, refund of 5 for broken, differences []");
     }
 
     /** Returns the name of the node that answered the call from Java. */

@@ -85,7 +85,6 @@ public final class KnownClasses {
         type.getBindings().getTypeParameters().forEach(this::declare);
         Class<?> raw = type.getRawClass();
         if (type.isArrayType()) {
-            byName.putIfAbsent(raw.getName(), raw); // as version 0.3 names it
             declare(type.getContentType());
         } else if (add(raw) && !isOfJava(raw)) {
             listedIn(raw).forEach(subclass -> declare(types.constructType(subclass)));
@@ -149,7 +148,6 @@ public final class KnownClasses {
         if (declared.contains(type)) {
             return;
         } else if (type.isArray()) {
-            byName.putIfAbsent(type.getName(), type);
             sending(type.getComponentType(), onlyDeclared);
         } else if (onlyDeclared) {
             throw ValueRefusal.of(type, "another process would not know that class; " + Cures.accept(type));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueWriter {
 
-    /** Reserved in CBOR, so that no value of version 0.3 begins with it. */
+    /** Reserved in CBOR, so that no message that Jackson writes begins with it. */
     static final byte FIRST_BYTE = (byte) 0xFC;
 
     /** Registered with IANA for an array of a type's name and its value. */

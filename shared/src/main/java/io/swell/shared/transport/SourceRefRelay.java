@@ -1,18 +1,14 @@
 package io.swell.shared.transport;
 
-import akka.actor.ActorIdentity;
 import akka.actor.Address;
-import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.pattern.Patterns;
 import akka.serialization.SerializationExtension;
 import akka.stream.RemoteStreamRefActorTerminatedException;
 import akka.stream.SourceRef;
@@ -34,29 +30,21 @@ import io.swell.shared.trace.CallContext;
 import java.io.NotSerializableException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the elements of a {@link SourceRef} that came from another process as a stream of Swell. Akka would drop them when a
- * connection is full, and cannot encode classes without a binding. The relay of the ref's own process reads the ref; a process of
- * version 0.2 has none, so its refs are read directly.
+ * connection is full, and cannot encode classes without a binding. The relay of the ref's own process reads the ref.
  */
 final class SourceRefRelay implements StreamReader.Format<Object> {
 
     private static final String NAME = "swell-source-refs";
 
-    /** How long it is remembered whether a process has a relay. Another version may take its address. */
-    private static final Duration MEMORY = Duration.ofSeconds(5);
-
     private final ActorSystem<?> system;
     private final PayloadChannel channel;
-    private final Map<Address, CompletionStage<Boolean>> hasRelay = new ConcurrentHashMap<>();
 
     private SourceRefRelay(ActorSystem<?> system, PayloadChannel channel) {
         this.system = system;
@@ -94,18 +82,8 @@ final class SourceRefRelay implements StreamReader.Format<Object> {
         }
         ActorRef<Execute> relay = resolver.resolveActorRef(address + "/system/" + NAME);
         Flow.Publisher<Object> relayed = subscriber -> StreamReader.start(system, open(relay, name), this, subscriber);
-        Source<Object, akka.NotUsed> direct = ref.getSource().map(element -> element);
-        return Source.lazyCompletionStageSource(() -> exists(relay)
-                        .thenApply(exists -> exists ? JavaFlowSupport.Source.fromPublisher(relayed) : direct))
+        return Source.lazySource(() -> JavaFlowSupport.Source.fromPublisher(relayed))
                 .runWith(StreamRefs.sourceRef(), system);
-    }
-
-    private CompletionStage<Boolean> exists(ActorRef<Execute> relay) {
-        return hasRelay.computeIfAbsent(relay.path().address(), address -> {
-            system.scheduler().scheduleOnce(MEMORY, () -> hasRelay.remove(address), system.executionContext());
-            return Patterns.ask(Adapter.toClassic(relay), new Identify(NAME), StreamSender.READER_TIMEOUT)
-                    .thenApply(reply -> ((ActorIdentity) reply).getActorRef().isPresent());
-        });
     }
 
     private CompletableFuture<Object> open(ActorRef<Execute> relay, String ref) {

@@ -1,17 +1,11 @@
 package io.swell.shared.protocol.payload;
 
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import io.swell.shared.codec.JacksonForms;
-import io.swell.shared.codec.KnownClasses;
 import io.swell.shared.codec.TypeCodec;
 import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
 import java.lang.invoke.MethodType;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +18,13 @@ public final class DeclaredType {
     private static final String AS_DECLARED = "";
 
     private final PayloadFormat format;
-    private final ObjectMapper mapper;
     private final JavaType type;
     private final Class<?> boxed;
     private final String name;
     private final TypeCodec codec;
 
-    // For WireFormat.JACKSON.
-    private volatile @Nullable ObjectWriter writer;
-    private volatile @Nullable ObjectReader reader;
-
-    DeclaredType(PayloadFormat format, ObjectMapper mapper, JavaType type, String name) {
+    DeclaredType(PayloadFormat format, JavaType type, String name) {
         this.format = format;
-        this.mapper = mapper;
         this.type = type;
         this.boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
         this.name = name;
@@ -65,36 +53,22 @@ public final class DeclaredType {
     }
 
     Encoded encode(@Nullable Object value, Receiver receiver) throws NotSerializableException {
-        if (value != null && (isBound(value, receiver) || (receiver == Receiver.OLD && isSubclass(value)))) {
+        if (value != null && isBound(value)) {
             return format.encode(value, receiver);
         }
-        return asDeclared(format.attempt("write", name, () -> {
-            // The codecs also decide what is refused for an older process.
-            byte[] bytes = codec.toBytes(value, receiver == Receiver.SAME_CODE);
-            return receiver == Receiver.OLD ? writer().writeValueAsBytes(new AtomicReference<>(value)) : bytes;
-        }));
+        return asDeclared(format.attempt("write", name, () -> codec.toBytes(value, receiver == Receiver.SAME_CODE)));
     }
 
-    private boolean isBound(Object value, Receiver receiver) {
+    private boolean isBound(Object value) {
         Class<?> actual = value.getClass();
-        return !actual.getName().startsWith("java.") && !actual.isArray() && format.isBound(actual, receiver);
-    }
-
-    /** Jackson would write only the fields of the declared class. */
-    private boolean isSubclass(Object value) {
-        return value.getClass() != boxed
-                && type.isConcrete()
-                && !type.isEnumType()
-                && !type.isContainerType()
-                && KnownClasses.isOfApplication(boxed);
+        return !actual.getName().startsWith("java.") && !actual.isArray() && format.isBound(actual);
     }
 
     @Nullable
     Object decode(Encoded encoded) throws NotSerializableException {
         if (isAsDeclared(encoded)) {
             byte[] bytes = encoded.bytes();
-            return format.<@Nullable Object>attempt(
-                    "read", name, () -> TypeCodec.wrote(bytes) ? codec.fromBytes(bytes) : reader().readValue(bytes));
+            return format.<@Nullable Object>attempt("read", name, () -> codec.fromBytes(bytes));
         }
         Object value = format.decode(encoded);
         if (!boxed.isInstance(value)) {
@@ -102,23 +76,5 @@ public final class DeclaredType {
                     "cannot read " + name + ": it is a " + value.getClass().getName() + ", not a " + boxed.getName());
         }
         return value;
-    }
-
-    private ObjectWriter writer() {
-        ObjectWriter known = writer;
-        if (known == null) {
-            known = JacksonForms.writerOfReference(mapper, type);
-            writer = known;
-        }
-        return known;
-    }
-
-    private ObjectReader reader() {
-        ObjectReader known = reader;
-        if (known == null) {
-            known = mapper.readerFor(type);
-            reader = known;
-        }
-        return known;
     }
 }

@@ -21,8 +21,8 @@ public final class Payload {
     /**
      * The bytes of a value, and their serializer.
      *
-     * @param reads 1 if the sender reads {@link WireFormat#FIELDS}; processes up to version 0.3 do not send it
-     * @param attachments the files of a call in JSON, to which the bytes refer; never for processes up to version 0.3
+     * @param reads 1 if the sender reads {@link WireFormat#FIELDS}; version 0.4 needs it
+     * @param attachments the files of a call in JSON, to which the bytes refer
      */
     public record Encoded(
             int serializerId,
@@ -75,7 +75,7 @@ public final class Payload {
 
     /** The format in which the sender of this request reads the response. */
     public WireFormat senderFormat() {
-        return encoded == null || encoded.reads() > 0 ? WireFormat.FIELDS : WireFormat.JACKSON;
+        return WireFormat.FIELDS;
     }
 
     /** The object, if it was passed within this process; null if it is encoded. */

@@ -41,7 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of classes in what Jackson writes: Swell's own messages, and values for processes of version 0.3. A name in a message
+ * The names of classes in what Jackson writes: Swell's own messages, and values that have a serializer of Jackson. A name in a message
  * never loads a class.
  */
 final class PayloadClasses extends TypeIdResolverBase {

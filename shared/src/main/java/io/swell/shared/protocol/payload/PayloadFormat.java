@@ -64,7 +64,7 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Encodes requests and responses of one actor system. Types that the application has bound to a serializer of Akka use
  * that; all others, such as records and lists of them, are written by {@link ValueCodecs}. Swell's own messages around
- * them, and values for processes of version 0.3, are written by Jackson.
+ * them are written by Jackson.
  *
  * <p>A name in a message never loads a class: it is looked up in the {@link KnownClasses} that handles and handlers
  * declare, or that this process sends itself. Only if the application binds an interface or a class that others extend,
@@ -74,9 +74,6 @@ public final class PayloadFormat implements Extension {
 
     /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
     public static final int IDENTIFIER = 7302;
-
-    /** Jackson writes only its content. */
-    private static final String OPTIONAL = Optional.class.getName();
 
     /** What Jackson says of a class that it cannot create. */
     private static final Pattern NO_CONSTRUCTOR = Pattern.compile(
@@ -96,12 +93,11 @@ public final class PayloadFormat implements Extension {
     /** For whom a value is written. */
     enum Receiver {
         CURRENT,
-        OLD,
         /** This process, in place of another with the same code, which knows only the classes that the code declares. */
         SAME_CODE;
 
         static Receiver reading(WireFormat format) {
-            return format == WireFormat.FIELDS ? CURRENT : OLD;
+            return CURRENT;
         }
     }
 
@@ -217,14 +213,13 @@ public final class PayloadFormat implements Extension {
      */
     public DeclaredType declared(Type type, String name) {
         declare(type);
-        return new DeclaredType(this, mapper, mapper.constructType(type), name);
+        return new DeclaredType(this, mapper.constructType(type), name);
     }
 
     /** The parts of a type that no other process could read, each as a sentence that begins with the name. */
     public List<String> problemsOf(Type type, String name) {
         JavaType resolved = mapper.constructType(type);
-        return !resolved.getRawClass().getName().startsWith("java.")
-                        && isBound(resolved.getRawClass(), Receiver.CURRENT)
+        return !resolved.getRawClass().getName().startsWith("java.") && isBound(resolved.getRawClass())
                 ? List.of()
                 : codecs.of(resolved).problems(name);
     }
@@ -253,7 +248,7 @@ public final class PayloadFormat implements Extension {
                 typed.encode(receiver);
             }
         }
-        Optional<Serializer> serializer = serializerOf(value, receiver);
+        Optional<Serializer> serializer = serializerOf(value);
         return attempt("write", name(value), () -> {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
@@ -267,11 +262,9 @@ public final class PayloadFormat implements Extension {
                         1,
                         files);
             }
-            // The codecs also decide what is refused for an older process.
-            byte[] bytes = isOwn(value) ? null : ofObject.toBytes(value, receiver == Receiver.SAME_CODE);
-            if (bytes == null || receiver == Receiver.OLD) {
-                bytes = mapper.writerFor(Object.class).writeValueAsBytes(value);
-            }
+            byte[] bytes = isOwn(value)
+                    ? mapper.writerFor(Object.class).writeValueAsBytes(value)
+                    : ofObject.toBytes(value, receiver == Receiver.SAME_CODE);
             return new Encoded(IDENTIFIER, name(value), bytes);
         });
     }
@@ -294,8 +287,7 @@ public final class PayloadFormat implements Extension {
             } else if (encoded.serializerId() == IDENTIFIER) {
                 try (JsonParser parser =
                         Attachments.read(mapper.createParser(encoded.bytes()), encoded.attachments())) {
-                    Object value = mapper.readValue(parser, Object.class);
-                    return encoded.manifest().equals(OPTIONAL) ? Optional.of(value) : value;
+                    return mapper.readValue(parser, Object.class);
                 }
             }
             if (!mayBeNamed(encoded)) {
@@ -309,23 +301,21 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Akka's serializer for an {@code Optional} needs one for the content too, and that for texts changes what UTF-8 cannot hold. */
-    private Optional<Serializer> serializerOf(Object value, Receiver receiver) {
+    private Optional<Serializer> serializerOf(Object value) {
         if (value instanceof Optional<?> some
                 && some.isPresent()
-                && serializerOf(some.get(), receiver).isEmpty()) {
+                && serializerOf(some.get()).isEmpty()) {
             return Optional.empty();
-        } else if (value instanceof String string && receiver != Receiver.OLD && !ValueCodecs.isUnicode(string)) {
+        } else if (value instanceof String string && !ValueCodecs.isUnicode(string)) {
             return Optional.empty();
         }
-        return isBound(value.getClass(), receiver)
-                ? bound.computeIfAbsent(value.getClass(), this::boundTo)
-                : Optional.empty();
+        return isBound(value.getClass()) ? bound.computeIfAbsent(value.getClass(), this::boundTo) : Optional.empty();
     }
 
     /** Whether a serializer of Akka writes this class. A conversion takes precedence over a binding. */
-    boolean isBound(Class<?> type, Receiver receiver) {
+    boolean isBound(Class<?> type) {
         return bound.computeIfAbsent(type, this::boundTo).isPresent()
-                && (receiver == Receiver.OLD || !KnownClasses.isOfApplication(type) || !codecs.converts(type));
+                && (!KnownClasses.isOfApplication(type) || !codecs.converts(type));
     }
 
     private Optional<Serializer> boundTo(Class<?> type) {

@@ -8,14 +8,12 @@ import akka.actor.typed.ActorRef;
  */
 public enum WireFormat {
     /** That of {@link io.swell.shared.codec.ValueCodecs}. */
-    FIELDS,
-    /** Jackson's, with the application's annotations. Processes up to version 0.3 read no other. */
-    JACKSON;
+    FIELDS;
 
-    /** Ends the name of a replica that reads {@link #FIELDS}. */
+    /** Ends the name of a replica. Without it, version 0.4 would send a format that loses data. */
     public static final String MARK = "+";
 
     public static WireFormat of(ActorRef<?> replica) {
-        return replica.path().name().endsWith(MARK) ? FIELDS : JACKSON;
+        return FIELDS;
     }
 }
