@@ -17,6 +17,7 @@
     <module>bom</module>
     <module>bom/scala3</module>
     <module>shared</module>
+    <module>json</module>
     <module>test-support</module>
     <module>controller-actor</module>
     <module>simulator</module>

@@ -112,6 +112,11 @@
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
+        <artifactId>swell-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swell</groupId>
         <artifactId>swell-controller-actor</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
+      <artifactId>swell-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
       <artifactId>swell-test-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -72,13 +72,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- Arguments in JSON are validated if the application has it, with a provider. -->
-      <groupId>jakarta.validation</groupId>
-      <artifactId>jakarta.validation-api</artifactId>
-      <version>3.0.2</version>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>
@@ -102,7 +95,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>WireRoundTripTest,PayloadTest,DeploymentTextTest,DeclaredJsonTest</test>
+              <test>WireRoundTripTest,PayloadTest,DeploymentTextTest</test>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>com.fasterxml.jackson.*:*</classpathDependencyExclude>
               </classpathDependencyExcludes>
