@@ -33,13 +33,19 @@ public record ReplicaHostSettings(
         boolean processorGuard,
         boolean servesCallers) {
 
+    /** Share of the heap at which a node is full. The collector and the calls in progress need the rest. */
+    public static final double FULL_HEAP = 0.8;
+
+    /** The live heap of a node without replicas, rounded up. */
+    private static final double OWN_BYTES = 32 << 20;
+
     /** That of a host name, and of a pod. */
     private static final int LONGEST_ID = 253;
 
     /** The values of {@code auto} in this JVM. */
     private static final Map<String, Supplier<Double>> AUTO = Map.of(
             "cpu", () -> (double) Runtime.getRuntime().availableProcessors(),
-            "memory", () -> (double) Runtime.getRuntime().maxMemory());
+            "memory", () -> offeredOf(Runtime.getRuntime().maxMemory()));
 
     /** HOCON reads a name of digits, such as a process id, as a number. */
     private static final ValueType<String> NAME =
@@ -97,6 +103,11 @@ public record ReplicaHostSettings(
     public ReplicaHostSettings(
             ResourceAmounts resources, Duration reportInterval, String dispatcher, Duration replacementTimeout) {
         this(resources, reportInterval, dispatcher, replacementTimeout, "", "");
+    }
+
+    /** What {@code memory = auto} offers of a heap, in bytes. */
+    public static double offeredOf(long heap) {
+        return Math.floor(Math.max(heap / 4.0, FULL_HEAP * heap - OWN_BYTES));
     }
 
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */

@@ -15,8 +15,11 @@ final class ReplicaHostSettingsTest {
         Runtime jvm = Runtime.getRuntime();
         assertThat(Reading.settings().replicaHost())
                 .isEqualTo(new ReplicaHostSettings(
-                        new ResourceAmounts(
-                                Map.of("cpu", (double) jvm.availableProcessors(), "memory", (double) jvm.maxMemory())),
+                        new ResourceAmounts(Map.of(
+                                "cpu",
+                                (double) jvm.availableProcessors(),
+                                "memory",
+                                Math.floor(0.8 * jvm.maxMemory()) - (32 << 20))),
                         Duration.ofSeconds(1),
                         "swell.replica-host.user-code-dispatcher",
                         Duration.ofSeconds(60)));

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ReplicaHostSettings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ record NodeCapacity(Map<String, Double> offered, boolean hostsReplicas, boolean 
         if (resources.getString(key).equals("auto")) {
             return name.equals(CPU)
                     ? Runtime.getRuntime().availableProcessors()
-                    : (double) Runtime.getRuntime().maxMemory();
+                    : ReplicaHostSettings.offeredOf(Runtime.getRuntime().maxMemory());
         }
         return name.equals(MEMORY) ? resources.getBytes(key).doubleValue() : resources.getDouble(key);
     }

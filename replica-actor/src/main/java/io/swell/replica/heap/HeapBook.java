@@ -1,0 +1,186 @@
+package io.swell.replica.heap;
+
+import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostHeap;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+/**
+ * Estimates the live heap and each replica's part of it, and decides when a collection is worth its pause. Pure; sizes are bytes.
+ *
+ * <p>The heap after an ordinary collection includes old garbage, and may show a cache of 30 % as 99 %. So such a reading only lowers the
+ * estimate. It is raised by a complete collection, by the growth across a start, and by a heap that stays full through many collections.
+ */
+public final class HeapBook {
+
+    /**
+     * The heap after a collection.
+     *
+     * @param isComplete whether no garbage was left
+     */
+    public record Collected(long bytes, boolean isComplete) {}
+
+    /** Shares of the heap that starts must allocate to be measured: immediately, or once no more follow. */
+    private static final double LARGE = 0.05;
+
+    private static final double NOTABLE = 0.01;
+
+    /** Loading the classes of a first replica allocates about this much. */
+    private static final long NOISE = 4L * HostHeap.MIB;
+
+    private static final double WORTH_CONFIRMING = 0.7;
+    private static final int SHORTEST_PAUSE_SECONDS = 2;
+    private static final int LONGEST_PAUSE_SECONDS = 120;
+
+    /** Collectors clear old garbage before it fills the heap, and are done within so many seconds with a collection. */
+    private static final int PERSISTENT = 16;
+
+    private final long max;
+    private final long own;
+    private final Growth growth = new Growth();
+    private final Deque<Long> latest = new ArrayDeque<>();
+    /** What all replicas of each deployment took to start. */
+    private final Map<DeploymentId, Long> taken = new HashMap<>();
+    /** What the threads of each deployment have allocated in starts that are not measured yet. */
+    private final Map<DeploymentId, Long> unmeasured = new HashMap<>();
+
+    /** The same of all threads, since a start may use others. */
+    private long allocated;
+
+    private long beforeStarts;
+    private long live;
+    private int pauseSeconds = SHORTEST_PAUSE_SECONDS;
+    private long waitedSeconds;
+
+    /** @param own what the process uses without replicas */
+    public HeapBook(long max, long own) {
+        this.max = max;
+        this.live = own;
+        this.own = own;
+        latest.add(own);
+    }
+
+    /** Takes in a collection that the JVM has made by itself; at most one a second. */
+    public void observe(Collected heap) {
+        latest.add(heap.bytes());
+        if (latest.size() > PERSISTENT) {
+            latest.remove();
+        }
+        long floor = Collections.min(latest);
+        if (heap.isComplete()) {
+            live = heap.bytes();
+        } else if (latest.size() == PERSISTENT && floor >= ReplicaHostSettings.FULL_HEAP * max) {
+            live = Math.max(Math.min(live, heap.bytes()), floor);
+        } else {
+            live = Math.min(live, heap.bytes());
+        }
+        if (unmeasured.values().stream().allMatch(bytes -> bytes < NOTABLE * max)) {
+            growth.observe((double) live / max);
+        }
+    }
+
+    /**
+     * Notes what starts have allocated since the last call. The first call for a start precedes it.
+     *
+     * @param byDeployment by the threads of each deployment that is starting
+     * @param all by the whole process
+     */
+    public void starting(Map<DeploymentId, Long> byDeployment, long all) {
+        if (unmeasured.isEmpty()) {
+            beforeStarts = latest.getLast();
+        }
+        byDeployment.forEach((deployment, bytes) -> unmeasured.merge(deployment, bytes + 1, Long::sum));
+        allocated += all;
+    }
+
+    /** Whether so many bytes matter in this heap. */
+    public boolean isNotable(long bytes) {
+        return bytes >= Math.max((double) NOISE, NOTABLE * max);
+    }
+
+    /** Whether the starts so far must be measured before the next one. */
+    public boolean hasLargeStarts() {
+        return allocated >= LARGE * max;
+    }
+
+    /**
+     * To be called once a second while no replica starts; returns whether to collect now.
+     *
+     * @param canBeComplete whether a complete collection is to be had without a long pause
+     */
+    public boolean isCollectionDue(boolean canBeComplete) {
+        if (isNotable(allocated)) {
+            return true;
+        }
+        forgetStarts();
+        long upper = latest.getLast();
+        boolean isInDoubt = upper - live >= NOTABLE * max
+                || live >= ReplicaHostSettings.FULL_HEAP * max
+                || pauseSeconds == SHORTEST_PAUSE_SECONDS;
+        return ++waitedSeconds >= pauseSeconds && canBeComplete && upper >= WORTH_CONFIRMING * max && isInDoubt;
+    }
+
+    /** Takes in a collection that was asked for. Starts share the growth by what they have allocated. */
+    public void measured(Collected heap) {
+        long before = live;
+        long grown = Math.max(0, Math.min(allocated, heap.bytes() - beforeStarts));
+        double weights =
+                unmeasured.values().stream().mapToDouble(Long::doubleValue).sum();
+        unmeasured.forEach(
+                (deployment, bytes) -> taken.merge(deployment, Math.round(grown * (bytes / weights)), Long::sum));
+        live = Math.min(heap.bytes(), live + grown);
+        if (grown >= NOTABLE * max) {
+            growth.excuse((double) live / max);
+        }
+        forgetStarts();
+        observe(heap);
+        pauseSeconds = live - before >= NOTABLE * max
+                ? SHORTEST_PAUSE_SECONDS
+                : Math.min(LONGEST_PAUSE_SECONDS, 2 * pauseSeconds);
+        waitedSeconds = 0;
+    }
+
+    private void forgetStarts() {
+        unmeasured.clear();
+        allocated = 0;
+    }
+
+    /**
+     * A replica has ended. Its part counts as free, until a collection shows otherwise.
+     *
+     * @param left replicas of its deployment
+     */
+    public void ended(DeploymentId deployment, int left) {
+        long part = taken.getOrDefault(deployment, 0L) / (left + 1);
+        taken.computeIfPresent(deployment, (same, all) -> left == 0 ? null : all - part);
+        live = Math.max(0, live - part);
+        if (part > 0) {
+            beforeStarts -= part;
+            latest.add(Math.max(live, latest.removeLast() - part));
+        }
+    }
+
+    /** The estimates, given the number of each deployment's replicas whose start has ended. */
+    public HostHeap report(ToIntFunction<DeploymentId> replicas, boolean isMeasuring, String otherLeak) {
+        Map<String, Integer> sizes = new HashMap<>();
+        taken.forEach((deployment, all) -> {
+            int each = mib(all / Math.max(1, replicas.applyAsInt(deployment)));
+            if (each > 0 && all >= NOTABLE / 2 * max) {
+                sizes.put(deployment.name(), each);
+            }
+        });
+        String leak = growth.isLeak()
+                ? "the live heap keeps growing, and is at " + mib(live) + " of " + mib(max) + " MiB"
+                : otherLeak;
+        return new HostHeap(mib(live), mib(Math.min(own, live)), mib(max), sizes, isMeasuring, leak);
+    }
+
+    private static int mib(long bytes) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.round((double) bytes / HostHeap.MIB));
+    }
+}

@@ -1,0 +1,87 @@
+package io.swell.replica.heap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.replica.heap.HeapBook.Collected;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostHeap;
+import io.swell.testsupport.Seeds;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The heap has 1,000 MiB, of which the node itself uses 30. */
+class HeapBookTest {
+
+    private static final long MIB = HostHeap.MIB;
+    private static final DeploymentId MODEL = new DeploymentId("model");
+
+    private final HeapBook book = new HeapBook(1_000 * MIB, 30 * MIB);
+
+    private HostHeap report(int replicas) {
+        return book.report(any -> replicas, false, "");
+    }
+
+    private void start(long allocatedMib, long afterMib) {
+        book.starting(Map.of(MODEL, allocatedMib * MIB, new DeploymentId("waiting"), 0L), allocatedMib * MIB);
+        book.measured(new Collected(afterMib * MIB, true));
+    }
+
+    @Test
+    void aReplicaCountsWithWhatItKeepsAndNotWithItsGarbage() {
+        start(600, 150);
+        assertThat(report(1).replicaMib()).isEqualTo(Map.of("model", 120));
+
+        book.ended(MODEL, 0);
+        assertThat(report(0).liveMib()).isEqualTo(30);
+    }
+
+    @Test
+    void replicasThatShareAModelShareItsSize() {
+        start(120, 150);
+
+        assertThat(report(4).replicaMib()).isEqualTo(Map.of("model", 30));
+    }
+
+    @Test
+    void aNodeThatIsFullOfModelsDoesNotLeak() {
+        for (int mib = 60; mib <= 900; mib += 30) {
+            start(30, mib);
+        }
+
+        assertThat(report(1).spareBytes()).isNegative();
+        assertThat(report(1).leak()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeakIsFoundBeforeNineTenths(boolean hasFullCollections) {
+        for (int mib = 30; mib < 900; mib += 3) {
+            book.observe(new Collected(mib * MIB, hasFullCollections));
+        }
+
+        assertThat(report(1).leak()).contains("heap keeps growing");
+    }
+
+    @Test
+    void aCacheWithOldGarbageIsNoLeakAndIsSeldomCollected() {
+        Seeds.check(100, random -> {
+            HeapBook cached = new HeapBook(1_000 * MIB, 30 * MIB);
+            int live = Seeds.between(random, 300, 700);
+            int garbage = 0;
+            int collections = 0;
+            for (int second = 0; second < 3_600; second++) {
+                garbage = live + garbage > 950 ? 0 : garbage + Seeds.between(random, 10, 40);
+                cached.observe(new Collected((live + garbage) * MIB, false));
+                if (cached.isCollectionDue(true)) {
+                    cached.measured(new Collected(live * MIB, true));
+                    garbage = 0;
+                    collections++;
+                }
+                assertThat(cached.report(any -> 1, false, "").leak()).isEmpty();
+            }
+            assertThat(collections).isLessThan(40);
+        });
+    }
+}
