@@ -43,6 +43,7 @@ import io.swell.replica.running.KeyLookups;
 import io.swell.service.client.KnownServices;
 import io.swell.service.outside.OutsideCalls;
 import io.swell.service.running.ServiceHandlers;
+import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -58,6 +59,7 @@ import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -223,7 +225,8 @@ public final class ProcessParts implements HandleRegistry {
         Map<ActorRef<?>, String> needed =
                 new HashMap<>(Map.of(directory, "replica directory", pusher, "metrics pusher"));
         host.ifPresent(ref -> needed.put(ref, "replica host"));
-        host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(new ProcessGauge())));
+        host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(
+                new ProcessGauge(), stateFolder(system.settings().config()))));
         NodeHealth.get(system).needs(needed);
         this.transit = new TransitCalls(
                 system, pusher, age -> http.map(it -> it.openFor(age)).orElse(0));
@@ -238,6 +241,12 @@ public final class ProcessParts implements HandleRegistry {
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
                 : Optional.empty();
+    }
+
+    private static Optional<Path> stateFolder(Config config) {
+        return ClusterSettings.fromConfig(config)
+                .stateFile(config.getInt("akka.remote.artery.canonical.port"))
+                .map(Path::getParent);
     }
 
     public ActorRef<ControllerCommand> controller() {

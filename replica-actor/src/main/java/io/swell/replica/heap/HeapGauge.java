@@ -24,7 +24,7 @@ public final class HeapGauge {
 
     private static final long SMALL_HEAP = 256L * HostHeap.MIB;
 
-    /** Too large for escape analysis, and too small to count as a humongous object. */
+    /** Too small to count as a humongous object. */
     private static final int FILLER_BYTES = 64 * 1_024;
 
     private static final Set<String> FULL = Set.of("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation");
@@ -67,6 +67,9 @@ public final class HeapGauge {
 
     /** False once {@code System.gc()} had no effect, as with {@code -XX:+DisableExplicitGC}. */
     private volatile boolean obeys = true;
+
+    /** Keeps the compiler from leaving out the allocation of fillers. */
+    private final AtomicReference<byte[]> filler = new AtomicReference<>();
 
     private long seenCollections;
 
@@ -125,7 +128,7 @@ public final class HeapGauge {
             }
         }
         // The JVM has no call for a young collection; it makes one when the young generation is full.
-        AtomicReference<byte[]> filler = new AtomicReference<>();
+
         for (long left = isConcurrent ? 0 : Runtime.getRuntime().maxMemory();
                 left > 0 && collections() == before;
                 left -= FILLER_BYTES) {

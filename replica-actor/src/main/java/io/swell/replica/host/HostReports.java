@@ -7,10 +7,12 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Sends the reports of a host: changes at once, and again until the controller has acknowledged them. */
 final class HostReports {
@@ -26,7 +28,7 @@ final class HostReports {
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
     private final Departure departure;
-    private final PoolMember member;
+    private final Supplier<HostNode> node;
     private final ControllerLink link;
     private final TimerScheduler<HostCommand> timers;
     private final ActorRef<HostCommand> host;
@@ -38,7 +40,7 @@ final class HostReports {
             ReplicaHostSettings settings,
             ReplicaInventory inventory,
             Departure departure,
-            PoolMember member,
+            Supplier<HostNode> node,
             ControllerLink link,
             TimerScheduler<HostCommand> timers,
             ActorRef<HostCommand> host) {
@@ -46,7 +48,7 @@ final class HostReports {
         this.settings = settings;
         this.inventory = inventory;
         this.departure = departure;
-        this.member = member;
+        this.node = node;
         this.link = link;
         this.timers = timers;
         this.host = host;
@@ -116,6 +118,6 @@ final class HostReports {
                 everything ? inventory.toReport() : inventory.toReport(changed),
                 inventory.absent(changed),
                 host,
-                Optional.of(member.toReport())));
+                Optional.of(node.get())));
     }
 }

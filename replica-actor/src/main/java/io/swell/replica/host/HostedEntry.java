@@ -57,6 +57,10 @@ public final class HostedEntry {
         return spec;
     }
 
+    String version() {
+        return version;
+    }
+
     RequestGauge gauge() {
         return gauge;
     }

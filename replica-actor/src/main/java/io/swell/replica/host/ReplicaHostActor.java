@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -14,6 +15,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.FailedStarts;
@@ -41,10 +43,13 @@ import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.transport.ServiceKeys;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -75,8 +80,12 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     /** So many long calls have entered at this node and are still open. Its pool does not remove it while there is one. */
     public record CallsInTransit(int count) implements HostCommand.Local {}
 
-    /** From now on the host measures its processors, reports their use, and protects them. */
-    public record Measure(ProcessGauge process) implements HostCommand.Local {}
+    /**
+     * From now on the host measures its processors and its heap, reports their use, and protects the processors.
+     *
+     * @param stateFolder where it notes its replicas, for the process that follows a crash
+     */
+    public record Measure(ProcessGauge process, Optional<Path> stateFolder) implements HostCommand.Local {}
 
     private record CheckProcessors(HostProcessors processors) implements HostCommand.Local {}
 
@@ -118,6 +127,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
     private final Set<String> warnedOfValues = new HashSet<>();
+    private Optional<HostMemory> memory = Optional.empty();
+    private ReplicaJournal journal;
     private long spawned;
     private CompletableFuture<Done> checks = CompletableFuture.completedFuture(Done.getInstance());
 
@@ -143,8 +154,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.listener = listener;
         this.log = new ReplicaLog(process.toString());
         this.member = new PoolMember(settings, inventory);
+        this.journal = new ReplicaJournal(Optional.empty(), process);
         this.reports =
-                new HostReports(process, settings, inventory, departure, member, link, timers, context.getSelf());
+                new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
@@ -154,6 +166,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             timers.startTimerWithFixedDelay(Tick.COUNT_REQUESTS, settings.reportInterval());
         }
         log.hosting(settings.dispatcher());
+    }
+
+    private HostNode node() {
+        return member.toReport().with(memory.map(HostMemory::toReport), journal.previous());
     }
 
     @Override
@@ -178,6 +194,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
+                .onMessage(HostMemory.Measured.class, this::onHeapMeasured)
                 .onMessage(CheckProcessors.class, this::onCheckProcessors)
                 .onMessage(CallsInTransit.class, this::onCallsInTransit)
                 .onMessageEquals(Tick.CALLS_HAVE_STOPPED, this::onCallsHaveStopped)
@@ -192,6 +209,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(HostCommand.class, refused -> this)
                 .onSignal(ChildFailed.class, this::onReplicaThrew)
                 .onSignal(Terminated.class, this::onReplicaEnded)
+                .onSignal(PostStop.class, stopped -> onStopped())
                 .build();
     }
 
@@ -221,6 +239,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             log.startIgnored(replica, leaves ? "the host leaves" : "it was stopped before");
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
+            journal.starts(replica, order.spec().version());
+            memory.ifPresent(it -> it.starts(replica));
             RequestGauge gauge = new RequestGauge(
                     order.spec().gracefulShutdownTimeout(),
                     System::nanoTime,
@@ -372,6 +392,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onReportReceived(ReportReceived order) {
         reports.heard(order.sequence());
+        journal.previousIsReported();
         departure.controllerAnswered();
         return this;
     }
@@ -466,6 +487,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onMeasure(Measure order) {
+        journal = new ReplicaJournal(order.stateFolder(), process);
+        memory = HeapGauge.ofThisJvm().map(gauge -> new HostMemory(getContext(), gauge, dispatchers));
         ServiceThreads services = ServiceThreads.get(getContext().getSystem());
         timers.startTimerWithFixedDelay(
                 CheckProcessors.class,
@@ -478,6 +501,20 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         List<ControllerCommand.HostMetrics> messages =
                 metrics.used(due.processors().check());
         link.controller().ifPresent(controller -> messages.forEach(controller::tell));
+        if (memory.filter(HostMemory::check).isPresent()) {
+            reports.changed();
+        }
+        return this;
+    }
+
+    private Behavior<HostCommand> onHeapMeasured(HostMemory.Measured measured) {
+        memory.orElseThrow().take(measured);
+        reports.changed();
+        return this;
+    }
+
+    private Behavior<HostCommand> onStopped() {
+        journal.close();
         return this;
     }
 
@@ -489,6 +526,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private Behavior<HostCommand> onLeave(Leave order) {
         if (departure.begin(order.replyTo())) {
             log.leaving(order.limit(), inventory.living());
+            journal.close(); // a kill after SIGTERM is no crash
+
             Duration patience = Departure.patience(settings, order.limit(), inventory.longestDrain());
             timers.startSingleTimer(Tick.CONTROLLER_IS_SILENT, Departure.silence(settings));
             timers.startSingleTimer(Tick.REPLACEMENT_TIME_PASSED, patience);
@@ -527,8 +566,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> reportChange(ReplicaId replica) {
         reports.changed(replica);
-        listener.changed(
-                replica, inventory.find(replica).filter(HostedEntry::isLiving).map(HostedEntry::phase));
+        Optional<HostedEntry> entry = inventory.find(replica).filter(HostedEntry::isLiving);
+        listener.changed(replica, entry.map(HostedEntry::phase));
+        memory.ifPresent(it -> it.changed(replica, entry.map(HostedEntry::phase)));
+        entry.ifPresentOrElse(it -> journal.changed(replica, it.phase(), it.version()), () -> journal.ended(replica));
         return this;
     }
 

@@ -51,6 +51,12 @@ final class UserDispatchers {
         gauges.forEach(each);
     }
 
+    /** What the deployment's threads have allocated; 0 if it has none of its own. */
+    long allocatedBytes(DeploymentId deployment) {
+        ThreadGauge gauge = gauges.get(deployment);
+        return gauge == null ? 0 : gauge.allocatedBytes();
+    }
+
     private String register(DeploymentId deployment) {
         String id = DEFAULT + "-" + deployment;
         ThreadGauge gauge = new ThreadGauge();

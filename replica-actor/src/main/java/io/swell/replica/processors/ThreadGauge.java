@@ -69,6 +69,16 @@ public final class ThreadGauge {
         });
     }
 
+    /** What its present threads have allocated so far, garbage included. */
+    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
+    public long allocatedBytes() {
+        return THREADS instanceof com.sun.management.ThreadMXBean counting
+                ? threads.stream()
+                        .mapToLong(each -> Math.max(0, counting.getThreadAllocatedBytes(each.thread.getId())))
+                        .sum()
+                : 0;
+    }
+
     private static @Nullable Path ownSchedstat() {
         try {
             Path file = Path.of("/proc/thread-self").toRealPath().resolve("schedstat");

@@ -31,6 +31,8 @@ import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.ReplayHistory;
+import io.swell.shared.protocol.hosts.AbruptEnd;
+import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.payload.Payload;
@@ -114,7 +116,15 @@ final class WireSamples {
                         List.of(hosted(0), hosted(1_000)),
                         List.of(REPLICA),
                         host,
-                        Optional.of(new HostNode("general", "pod-1", true, true, 3))),
+                        Optional.of(new HostNode("general", "pod-1", true, true, 3)
+                                .with(
+                                        Optional.of(
+                                                new HostHeap(90, 20, 128, Map.of("echo", 40), true, "the heap grows")),
+                                        Optional.of(new AbruptEnd(
+                                                new ProcessId("a:1", 7),
+                                                "it crashed",
+                                                List.of(new AbruptEnd.CutOff(
+                                                        new DeploymentId("echo"), "v1", true, 900))))))),
                 new ControllerCommand.HostMetrics(
                         PROCESS,
                         Long.MAX_VALUE,

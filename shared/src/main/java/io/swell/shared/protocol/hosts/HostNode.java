@@ -1,6 +1,7 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import java.util.Optional;
 
 /**
  * What a replica host reports about its machine, such as its pool and its id there.
@@ -13,6 +14,8 @@ import com.fasterxml.jackson.annotation.JsonCreator;
  *     reported when it halves or doubles
  * @param zone empty for none
  * @param servesCallers whether calls enter the cluster through it; false from a host of version 0.3
+ * @param heap empty if it is not measured, as by a host of version 0.4
+ * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
  */
 public record HostNode(
         String pool,
@@ -21,13 +24,36 @@ public record HostNode(
         boolean drainsWithoutDeadline,
         int requestsAtRisk,
         String zone,
-        boolean servesCallers) {
+        boolean servesCallers,
+        Optional<HostHeap> heap,
+        Optional<AbruptEnd> predecessor) {
 
     /** Of a node in no pool. */
     public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostNode {}
+
+    /** Of a node that knows nothing of its heap or its last process. */
+    public HostNode(
+            String pool,
+            String id,
+            boolean sealed,
+            boolean drainsWithoutDeadline,
+            int requestsAtRisk,
+            String zone,
+            boolean servesCallers) {
+        this(
+                pool,
+                id,
+                sealed,
+                drainsWithoutDeadline,
+                requestsAtRisk,
+                zone,
+                servesCallers,
+                Optional.empty(),
+                Optional.empty());
+    }
 
     /** Of a node without callers of its own. */
     public HostNode(
@@ -38,5 +64,10 @@ public record HostNode(
     /** Of a node in no zone. */
     public HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {
         this(pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, "");
+    }
+
+    public HostNode with(Optional<HostHeap> measured, Optional<AbruptEnd> found) {
+        return new HostNode(
+                pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, servesCallers, measured, found);
     }
 }
