@@ -71,10 +71,8 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <archunit.version>1.5.0</archunit.version>
     <palantir.version>2.74.0</palantir.version>
-    <!-- -DskipTests also leaves out what only checks the sources. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <spotless.check.skip>${skipTests}</spotless.check.skip>
     <maven.test.skip>${skipTests}</maven.test.skip>
     <!-- The list in .mvn/tests that selects the tests, and the one for the build for Pekko. See the profiles full and release. -->
     <tests>quick</tests>
@@ -333,14 +331,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -382,10 +372,22 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone, NullAway and all warnings of the compiler. They take minutes, so only CI and a release name this profile. -->
+      <!-- The format, Error Prone, NullAway and all warnings of the compiler. They take minutes, so only CI and a release name this profile. -->
       <id>strict</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
