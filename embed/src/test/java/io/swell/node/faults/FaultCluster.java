@@ -41,6 +41,7 @@ final class FaultCluster implements AutoCloseable {
             FreePorts.several(MOST_NODES).stream().sorted().toList();
 
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private final NodeClassArchive archive = new NodeClassArchive();
     private int seedNodes;
     private List<String> nameFlags = List.of();
     private String classPath = ForkedJvmCommand.testsClassPath();
@@ -136,13 +137,15 @@ final class FaultCluster implements AutoCloseable {
                                 FaultNode.DEPLOYMENT,
                                 TimedHandler.class.getName(),
                                 settings);
-        ForkedJvm jvm = ForkedJvm.of(FaultNode.class, config)
+        ForkedJvmCommand command = ForkedJvm.of(FaultNode.class, config)
                 .jvmFlags("-Xmx192m", FaultNode.nameFlag(name))
                 .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
-                .through(hosts == null ? new String[0] : hosts.through(number))
-                .start(name);
-        NodeProcess node = new NodeProcess(name, address(number), jvm);
+                .through(hosts == null ? new String[0] : hosts.through(number));
+        if (classPath.equals(ForkedJvmCommand.testsClassPath())) {
+            archive.addTo(command);
+        }
+        NodeProcess node = new NodeProcess(name, address(number), command.start(name));
         nodes.add(node);
         return node;
     }
@@ -204,6 +207,7 @@ final class FaultCluster implements AutoCloseable {
     public void close() {
         nodes.forEach(node -> node.jvm().close());
         nodes.forEach(node -> node.keepOutput(story));
+        archive.nodesEnded();
         assertThat(nodes)
                 .allSatisfy(node -> assertThat(ProcessHandle.of(node.jvm().pid()))
                         .as("process of " + node.name())
