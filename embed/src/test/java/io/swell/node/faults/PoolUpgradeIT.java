@@ -112,7 +112,7 @@ class PoolUpgradeIT {
                 swell.cluster.state-folder = "%s"
                 swell.node-pools.general {
                   provider = "%s", provider-config.machines = "%s"
-                  resources.cpu = 8, min-nodes = 1, max-nodes = 1, price-per-hour = 1
+                  resources.cpu = 8, min-nodes = 1, max-nodes = 1, price-per-hour = 1, version = "1"
                 }"""
                         .formatted(state, Printing.class.getName(), machines);
         Files.createFile(machines.resolve("starting"));
@@ -126,7 +126,7 @@ class PoolUpgradeIT {
             older.jvm().kill();
 
             // The new price is 0, so any cost is from the old state.
-            cluster.addSettings("swell.node-pools.general { price-per-hour = 0, version = \"1\" }");
+            cluster.addSettings("swell.node-pools.general.price-per-hour = 0");
             cluster.runFrom(ForkedJvmCommand.testsClassPath());
             NodeProcess newer = cluster.startAgain(older);
             cluster.awaitReplicas(4, newer);
@@ -138,7 +138,7 @@ class PoolUpgradeIT {
                         .as("cost in %s", pool)
                         .isPositive();
                 assertThat(pool.has("roll"))
-                        .as("a roll, though the old state has no version")
+                        .as("a roll, though the version is the same")
                         .isFalse();
             });
             assertThat(calls(newer)).isEmpty();
