@@ -212,4 +212,24 @@ class SimulateNodesTest {
         files.addAll(List.of(traces));
         return CommandRun.of("simulate --cold-start 1s " + flags, files.toArray());
     }
+
+    @Test
+    void aPoolStillShrinksAfterAThousandRemovedNodes() throws IOException {
+        StringBuilder waves = new StringBuilder("arrival_s,service_s\n");
+        for (int wave = 0; wave < 30; wave++) {
+            waves.append((400 * wave + ",60\n").repeat(100));
+        }
+        Path file = Files.writeString(folder.resolve("waves.csv"), waves);
+
+        JsonNode pool = played(
+                        "--node-start 2s --warm-replicas 1 --baseline none --set autoscaling.max-replicas=50"
+                                + " --set swell.node-pools.general.max-nodes=51 --set swell.node-pools.general.resources.cpu=1",
+                        "web=" + file)
+                .at("/pools/general");
+
+        assertThat(pool.at("/peakNodes").asInt()).isEqualTo(51);
+        assertThat(pool.at("/paid/nodeSeconds").asDouble() / 30 / 51)
+                .as("seconds of a node for each wave")
+                .isLessThan(140); // a node that stays costs 400
+    }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,14 +29,7 @@ class ClusterLoadPropertyTest {
 
     @Test
     void updatedSumsEqualSumsOverAllRows() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            try {
-                new Run(seed).go();
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
-        System.out.println("cluster load against sums over all rows: seeds 0 to " + (SEEDS - 1));
+        Seeds.check(0, SEEDS, seed -> new Run(seed).go());
     }
 
     /** A reporting process with its cumulative counters and the sequence of its last report. */
@@ -166,14 +160,14 @@ class ClusterLoadPropertyTest {
                                 seen.counters().arrivals(),
                                 seen.integralMicros(now)))
                         .as("handles, queued, ongoing, missing, unreachable, arrivals, integral of %s", name)
-                        .containsExactly(
+                        .isEqualTo(List.of(
                                 naive.handles(id),
                                 naive.queued(id),
                                 naive.ongoing(id),
                                 naive.missing(id),
                                 naive.unreachable(id),
                                 naive.arrivals(id),
-                                naive.integral(id, now));
+                                naive.integral(id, now)));
                 long before = integrals.getOrDefault(id, 0L);
                 if (!corrects) {
                     assertThat(seen.integralMicros(now))
