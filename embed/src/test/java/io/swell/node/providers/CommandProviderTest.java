@@ -156,7 +156,7 @@ class CommandProviderTest {
 
         List<Node> nodes =
                 List.of(new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING), new Node("i-3", State.ENDING));
-        assertThat(listing).isEqualTo(new NodeListing(4, nodes, "No more vCPUs.", "", 0, 9));
+        assertThat(listing).isEqualTo(new NodeListing(4, nodes, "No more vCPUs.; No such image.", "", 0, 9));
         assertThat(Files.readAllLines(folder.resolve("calls")))
                 .containsExactly(
                         "workers --desired-capacity 5",
@@ -207,7 +207,9 @@ class CommandProviderTest {
                 #!/bin/sh
                 case $2 in
                   describe-auto-scaling-groups) cat group ;;
-                  describe-scaling-activities) printf 'Failed\\tNo more vCPUs.\\nNone\\n' ;;
+                  describe-scaling-activities) printf '%s\\t%s\\t%s\\n' InProgress None Launching Successful None Terminating \\
+                    Cancelled 'No more vCPUs.' Launching Cancelled 'No more vCPUs.' Launching \\
+                    Failed 'No such image.' Launching Successful None Launching Failed 'Long ago.' Launching ;;
                   *) echo "$4 $5 $6" >>calls ;;
                 esac
                 """);
