@@ -3,17 +3,23 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: swell
+  labels:
+    app.kubernetes.io/name: swell
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: swell-controller
+  labels:
+    app.kubernetes.io/name: swell
 ---
 # Pods find each other through the API server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: swell
+  labels:
+    app.kubernetes.io/name: swell
 rules:
   - apiGroups: [""]
     resources: [pods]
@@ -25,6 +31,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: swell-controller
+  labels:
+    app.kubernetes.io/name: swell
 rules:
   # patch sets the annotations that choose the pod to remove and protect busy ones.
   - apiGroups: [""]
@@ -47,6 +55,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: swell
+  labels:
+    app.kubernetes.io/name: swell
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -59,6 +69,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: swell-controller
+  labels:
+    app.kubernetes.io/name: swell
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

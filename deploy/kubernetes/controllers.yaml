@@ -4,6 +4,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: swell-controller
+  labels:
+    app.kubernetes.io/name: swell
 spec:
   maxUnavailable: 1
   selector:
@@ -17,6 +19,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: swell-controller
+  labels:
+    app.kubernetes.io/name: swell
 spec:
   replicas: 3
   serviceName: swell
@@ -29,23 +33,15 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: swell
         app.kubernetes.io/component: controller
+        app.kubernetes.io/name: swell
         app.kubernetes.io/part-of: swell
       annotations:
         # Otherwise cluster-autoscaler removes no machine that has this pod, because of its emptyDir.
-        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
     spec:
       serviceAccountName: swell-controller
       terminationGracePeriodSeconds: 120
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: swell
-              app.kubernetes.io/component: controller
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -54,6 +50,24 @@ spec:
         runAsUser: 10001
         seccompProfile:
           type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: controller
+                  app.kubernetes.io/name: swell
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: controller
+            app.kubernetes.io/name: swell
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       containers:
         - name: swell
           image: "swell"
@@ -66,9 +80,8 @@ spec:
             - { name: POD_ROLE, value: controller }
             - { name: SERVE_HTTP, value: "false" }
             - { name: SERVE_CALLERS, value: "false" }
-            # Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap.
             - name: JAVA_TOOL_OPTIONS
-              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60"
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60 -XX:+UseSerialGC"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }

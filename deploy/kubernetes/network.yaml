@@ -1,9 +1,11 @@
 # Rendered from deploy/helm/swell by `npm run render` in check/.
-# Pods of all namespaces may call.
+# Without `from`, all sources may call. A selector would admit only pods, and so no load balancer.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: swell-http
+  labels:
+    app.kubernetes.io/name: swell
 spec:
   podSelector:
     matchLabels:
@@ -11,9 +13,7 @@ spec:
       app.kubernetes.io/component: node
   policyTypes: [Ingress]
   ingress:
-    - from:
-        - namespaceSelector: {}
-      ports:
+    - ports:
         - { port: http }
 ---
 # The cluster's ports give full control of it, so only pods with the label app.kubernetes.io/part-of: swell in this namespace
@@ -22,6 +22,8 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: swell
+  labels:
+    app.kubernetes.io/name: swell
 spec:
   podSelector:
     matchLabels:
@@ -39,7 +41,7 @@ spec:
     - from:
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: monitoring
+              kubernetes.io/metadata.name: "monitoring"
       ports:
         - { port: management }
 ---
@@ -66,6 +68,7 @@ metadata:
   labels:
     app.kubernetes.io/name: swell
 spec:
+  type: "ClusterIP"
   selector:
     app.kubernetes.io/name: swell
     app.kubernetes.io/component: node

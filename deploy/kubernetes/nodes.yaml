@@ -3,6 +3,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: swell-node
+  labels:
+    app.kubernetes.io/name: swell
 spec:
   maxUnavailable: 1
   # Otherwise a pod that crashes would keep its machine from being drained.
@@ -19,6 +21,7 @@ kind: Deployment
 metadata:
   name: swell-node
   labels:
+    app.kubernetes.io/name: swell
     swell.io/pool: "general"
 spec:
   # Without the key replicas, so that an update does not undo the scaling.
@@ -31,12 +34,12 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: swell
         app.kubernetes.io/component: node
+        app.kubernetes.io/name: swell
         app.kubernetes.io/part-of: swell
       annotations:
         # Otherwise cluster-autoscaler removes no machine that has this pod, because of its emptyDir.
-        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
     spec:
       serviceAccountName: swell
       # An upper limit: a pod ends as soon as its jobs have. Swell warns if this is too short for swell.longest-job.
@@ -66,9 +69,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             # What the pod offers to replicas: as much as it requests, and as its pool declares.
             - { name: POD_CPU, value: "2" }
-            # Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap.
             - name: JAVA_TOOL_OPTIONS
-              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=70"
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=70 -XX:+UseG1GC"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }

@@ -31,22 +31,25 @@ service:
   swellHttp: true
   # The port of the application's own server, such as 8080; the Service has it under the same number.
   applicationPort: null
+  # As in any Service.
+  type: ClusterIP
+  annotations: {}
+  loadBalancerClass: ""
+  loadBalancerSourceRanges: []
+  externalTrafficPolicy: ""
 
 # Pools of pods that run replicas. Swell sets the number of pods. Add pools under other names, such as one with GPUs.
 pools:
   general:
-    # What each pod requests. Replicas get the CPU, and about two thirds of the memory as heap.
+    # What each pod requests; half a CPU is 0.5 or 500m. The heap gets up to 70 % of the memory.
     cpu: 2
     memoryMiB: 2048
     minNodes: 1
     maxNodes: 10
     # Further amounts that a pod offers to replicas, such as gpu: 1.
     offers: {}
-    # Merged over the container's resources, such as limits: { nvidia.com/gpu: 1 }.
+    # Added to the container's resources, such as limits: { nvidia.com/gpu: 1 }. They must agree with cpu and memoryMiB.
     resources: {}
-    env: []
-    nodeSelector: {}
-    tolerations: []
 
 # The pods of which one runs the controller. They run the same image, and no replicas.
 controllers:
@@ -56,16 +59,23 @@ controllers:
     limits: { memory: 512Mi }
   # For the volume on which each keeps targets and overrides; null for the cluster's default.
   storageClass: null
-  env: []
-  nodeSelector: {}
-  tolerations: []
 
-# For all pods.
+# For all pods. A pool and `controllers` take the same keys, and add to these.
 env: []
-envFrom: []
 javaOptions: ""
 podAnnotations: {}
 podLabels: {}
+
+# For all pods. A pool and `controllers` take the same keys, and replace these.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+# A constraint without a labelSelector counts the pods of its own pool, or the controllers.
+topologySpreadConstraints: []
+
+# For all pods.
+envFrom: []
 volumes: []
 volumeMounts: []
 podSecurityContext:
@@ -90,5 +100,13 @@ tls: false
 
 networkPolicy:
   enabled: true
+  # The sources that may reach the ports of RELEASE-http, such as [{ ipBlock: { cidr: 10.0.0.0/16 } }]. Empty admits all.
+  callers: []
   # Its pods may reach the management port.
   monitoringNamespace: monitoring
+
+# For all objects and pods.
+commonLabels: {}
+
+# Replaces RELEASE in the names of all objects. Changing it creates a new cluster.
+fullnameOverride: ""

@@ -10,7 +10,16 @@ longestJobSeconds: 900
 replacementSeconds: 300
 terminationGracePeriodSeconds: 2000000
 startupSeconds: 300
-service: { swellHttp: false, applicationPort: 8080 }
+
+service:
+  type: LoadBalancer
+  loadBalancerSourceRanges: [203.0.113.0/24]
+
+  swellHttp: false
+  applicationPort: 8080
+  annotations: { example.com/scheme: internal }
+  loadBalancerClass: example.com/balancer
+  externalTrafficPolicy: Local
 
 pools:
   general: { cpu: 0.5, memoryMiB: 1024, minNodes: 2, maxNodes: 20 }
@@ -23,6 +32,10 @@ pools:
     tolerations: [{ key: nvidia.com/gpu, operator: Exists }]
 
 controllers:
+  priorityClassName: important
+  topologySpreadConstraints:
+    - { maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }
+
   replicas: 5
   storageClass: fast
   env: [{ name: SPRING_PROFILES_ACTIVE, value: controller }]
@@ -40,4 +53,14 @@ volumes: [{ name: models, emptyDir: {} }]
 volumeMounts: [{ name: models, mountPath: /models }]
 serviceAccountAnnotations: { example.com/role: shop }
 tls: true
-networkPolicy: { enabled: false }
+commonLabels: { cost-centre: "42" }
+fullnameOverride: store
+affinity:
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/arch, operator: In, values: [arm64] }] }]
+
+networkPolicy:
+  callers: [{ namespaceSelector: {} }, { ipBlock: { cidr: 10.0.0.0/16 } }]
+
+podSecurityContext: { runAsUser: null, runAsGroup: null, fsGroup: null }

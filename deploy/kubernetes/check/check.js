@@ -1,8 +1,9 @@
 // Checks the Helm chart and the files for kubectl: that these files are what the chart renders, that both pass the published schemas,
 // and that selectors, ports and volumes refer to existing objects. With --write it renders the files first. Needs helm and kubectl,
 // but no cluster.
+import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseAllDocuments } from "yaml";
@@ -29,6 +30,17 @@ const REFUSED = {
   "pools.general.minNodes=11": "must not be above maxNodes",
   "pools.gpu.cpu=1": "memoryMiB",
   "service.applicationPort=8000": "applicationPort",
+  "pools.general.cpu=0m": "cpu",
+  "pools.general.memoryMiB=256": "at least 320 MiB",
+  "pools.general.resources.limits.memory=1Gi": "contradicts the pool's 2048Mi",
+  "pools.general.resources.limits.cpu=1500m": "contradicts the pool's 2",
+  "pools.general.offers.memory=5": "memory",
+  "javaOptions=-Xmx1g": "the heap of controllers must be at most 342 MiB",
+  "pools.general.javaOptions=-XX:MaxRAMPercentage=95.0": "at most 1878 MiB",
+  "javaOptions=-XX:+UseZGC,controllers.javaOptions=-XX:+UseG1GC": "one garbage collector",
+  "env[0].name=SWELL_POOL,env[0].value=other": "must not change SWELL_POOL",
+  "podLabels.app\\.kubernetes\\.io/name=shop": "must not change app.kubernetes.io/name",
+  "volumes[0].name=tmp": "must not be named",
 };
 const problems = [];
 
@@ -69,6 +81,45 @@ function checkRefusals() {
   }
 }
 
+function install(release, values, chart = CHART) {
+  return parse(execFileSync("helm", ["template", release, chart, "--values", "-"], { encoding: "utf8", input: JSON.stringify(values) }));
+}
+
+function checkMerging() {
+  const objects = install("shop", {
+    image: "shop:1",
+    env: [{ name: "JAVA_TOOL_OPTIONS", value: "-Da=b" }, { name: "MODE", value: "all" }],
+    pools: {
+      general: { cpu: "500m", env: [{ name: "MODE", value: "own" }], resources: { limits: { cpu: 1, memory: "2Gi" } } },
+      large: { cpu: 4, memoryMiB: 8192, maxNodes: 1, javaOptions: "-Xmx1G -XX:+UseZGC" },
+    },
+  });
+  const named = (name) => objects.find((it) => nameOf(it) === name);
+  const variable = (workload, name) => containerOf(named(workload)).env.filter((it) => it.name === name).map((it) => it.value).join();
+  assert.equal(variable("Deployment shop-node", "MODE"), "own");
+  assert.equal(variable("Deployment shop-node", "POD_CPU"), "0.5");
+  assert.match(variable("Deployment shop-node", "JAVA_TOOL_OPTIONS"), /Count=1 \S+=70 -XX:\+UseG1GC .*-Da=b$/);
+  assert.match(variable("StatefulSet shop-controller", "JAVA_TOOL_OPTIONS"), /=60 -XX:\+UseSerialGC .*-Da=b$/);
+  assert.doesNotMatch(variable("Deployment shop-node-large", "JAVA_TOOL_OPTIONS"), /G1/);
+  assert.match(named("ConfigMap shop").data["platform.conf"], /cpu = 4, memory = 787MiB/);
+  assert.equal(named("StatefulSet shop-controller").spec.template.spec.topologySpreadConstraints[0].topologyKey, "topology.kubernetes.io/zone");
+}
+
+/** Releases with awkward names, and a parent that has the chart twice, all fit into one namespace. */
+function checkNames() {
+  const parent = join(here, "target", "parent");
+  rmSync(parent, { recursive: true, force: true });
+  cpSync(CHART, join(parent, "charts", "swell"), { recursive: true });
+  const dependencies = ["images", "reports"].map((alias) => ({ name: "swell", version: "*", alias, condition: `${alias}.enabled` }));
+  writeFileSync(join(parent, "Chart.yaml"), JSON.stringify({ apiVersion: "v2", name: "shop", version: "1.0.0", dependencies }));
+  const values = { image: "shop:1", enabled: true, networkPolicy: { enabled: false } };
+  const releases = ["shop", "1.4", "a".repeat(52), "a".repeat(53)].map((release) => install(release, values));
+  releases.forEach(checkReferences);
+  const objects = [...releases.flat(), ...install("shop", { images: values, reports: values }, parent)];
+  assert.equal(new Set(objects.map(nameOf)).size, 6 * releases[0].length);
+  objects.forEach(({ metadata }) => assert.match(metadata.name, /^[a-z][a-z0-9-]{0,51}$/));
+}
+
 /** The compiler finds keys that do not exist; running the same file finds values that break a rule. */
 async function checkSchemas(objects) {
   const lines = ["const broken = [];"];
@@ -107,7 +158,7 @@ function checkReferences(objects) {
 
   for (const object of objects) {
     const { spec = {} } = object;
-    const selectors = [spec.podSelector, spec.selector, ...(spec.ingress ?? []).flatMap((rule) => rule.from.map((peer) => peer.podSelector))];
+    const selectors = [spec.podSelector, spec.selector, ...(spec.ingress ?? []).flatMap((rule) => (rule.from ?? []).map((peer) => peer.podSelector))];
     for (const selector of selectors.filter(Boolean)) {
       require(selected(selector.matchLabels ?? selector).length > 0, object, `selects no pods: ${JSON.stringify(selector)}`);
     }
@@ -167,6 +218,8 @@ function nameOf(object) {
 
 checkFilesForKubectl();
 checkRefusals();
+checkMerging();
+checkNames();
 const installations = [
   FOLDERS.flatMap((folder) => parse(execFileSync("kubectl", ["kustomize", join(here, "..", folder)], { encoding: "utf8" }))),
   ...[EVERY_VALUE, ...EXAMPLES].map((values) => {

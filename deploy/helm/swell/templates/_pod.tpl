@@ -1,18 +1,3 @@
-{{/* The component of a pool's pods, from the pool's name. Their Deployment is RELEASE-COMPONENT. */}}
-{{- define "swell.component" -}}
-{{ eq . "general" | ternary "node" (print "node-" .) }}
-{{- end }}
-
-{{/* Selects the pods of one component: list ROOT COMPONENT. */}}
-{{- define "swell.selector" -}}
-app.kubernetes.io/name: {{ (first .).Release.Name }}
-app.kubernetes.io/component: {{ last . }}
-{{- end }}
-
-{{- define "swell.secret" -}}
-{{ .Values.existingSecret | default (print .Release.Name "-tokens") }}
-{{- end }}
-
 {{- define "swell.longestJob" -}}
 {{ kindIs "invalid" .Values.longestJobSeconds | ternary 20 .Values.longestJobSeconds | int }}
 {{- end }}
@@ -29,21 +14,39 @@ app.kubernetes.io/component: {{ last . }}
 
 {{/* The pod template of controllers and pools: dict "root" ROOT "pool" NAME, with an empty name for controllers. */}}
 {{- define "swell.pod" -}}
-{{- $release := .root.Release.Name }}
+{{- $release := include "swell.name" .root }}
 {{- $all := .root.Values }}
 {{- $own := .pool | empty | ternary $all.controllers (get $all.pools .pool) }}
 {{- $component := .pool | empty | ternary "controller" (include "swell.component" .pool) }}
-{{- $isEntrance := eq .pool "general" -}}
+{{- $isEntrance := eq .pool "general" }}
+{{- $selector := include "swell.selector" (list .root $component) | fromYaml }}
+{{- $labels := merge (dict "app.kubernetes.io/part-of" $release) $selector }}
+{{- $added := merge dict ($own.podLabels | default dict) $all.podLabels ($all.commonLabels | default dict) }}
+{{- range $key, $value := $labels }}
+{{- if ne (dig $key $value $added) $value }}
+{{- fail (printf "podLabels and commonLabels must not change %s, by which pods find and admit each other, was: %s" $key (get $added $key)) }}
+{{- end }}
+{{- end }}
+{{- range $all.volumes }}
+{{- if has .name (list "state" "config" "tokens" "tls" "tmp") }}
+{{- fail (print "volumes must not be named state, config, tokens, tls or tmp, like the chart's own, was: " .name) }}
+{{- end }}
+{{- end }}
+{{- range $all.volumeMounts }}
+{{- if regexMatch "^/(tmp|var/lib/swell|etc/swell/(tokens|tls|platform.conf|application.conf))/?$" (toString .mountPath) }}
+{{- fail (print "volumeMounts must not use a path that the chart mounts, was: " .mountPath) }}
+{{- end }}
+{{- end }}
+{{- $annotations := merge dict ($own.podAnnotations | default dict) $all.podAnnotations }}
+{{- $evictable := "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" -}}
 metadata:
   labels:
-    {{- include "swell.selector" (list .root $component) | nindent 4 }}
-    app.kubernetes.io/part-of: {{ $release }}
-    {{- with $all.podLabels }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- merge $labels $added | toYaml | nindent 4 }}
   annotations:
-    checksum/config: {{ include (print .root.Template.BasePath "/config.yaml") .root | sha256sum | quote }}
+    checksum/config: {{ print (include (print .root.Template.BasePath "/config.yaml") .root) (get $annotations "checksum/config") | sha256sum | quote }}
     # Otherwise cluster-autoscaler removes no machine that has this pod, because of its emptyDir.
-    cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-    {{- with $all.podAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{ $evictable }}: {{ list "tmp" (get $annotations $evictable) | compact | join "," | quote }}
+    {{- with omit $annotations "checksum/config" $evictable }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   {{- if .pool }}
   serviceAccountName: {{ $release }}
@@ -52,22 +55,15 @@ spec:
   {{- else }}
   serviceAccountName: {{ $release }}-controller
   terminationGracePeriodSeconds: 120
-  topologySpreadConstraints:
-    - maxSkew: 1
-      topologyKey: kubernetes.io/hostname
-      whenUnsatisfiable: ScheduleAnyway
-      labelSelector:
-        matchLabels:
-          {{- include "swell.selector" (list .root $component) | nindent 10 }}
   {{- end }}
   enableServiceLinks: false
   securityContext:
     {{- toYaml $all.podSecurityContext | nindent 4 }}
-  {{- range $key, $value := merge (pick $own "nodeSelector" "tolerations") (pick $all "imagePullSecrets") }}
-  {{- with $value }}
-  {{ $key }}:
-    {{- toYaml . | nindent 4 }}
+  {{- with include "swell.scheduling" (dict "all" $all "own" $own "pool" .pool "selector" $selector) | fromYaml }}
+  {{- toYaml . | nindent 2 }}
   {{- end }}
+  {{- with $all.imagePullSecrets }}
+  imagePullSecrets: {{ toJson . }}
   {{- end }}
   containers:
     - name: swell
@@ -79,29 +75,7 @@ spec:
       {{- end }}
       {{- end }}
       env:
-        - { name: SWELL_PLATFORM_CONFIG, value: /etc/swell/platform.conf }
-        - name: POD_IP
-          valueFrom: { fieldRef: { fieldPath: status.podIP } }
-        - { name: POD_ROLE, value: {{ .pool | empty | ternary "controller" "replica" }} }
-        - { name: SERVE_HTTP, value: {{ and $isEntrance $all.service.swellHttp | quote }} }
-        - { name: SERVE_CALLERS, value: {{ and $isEntrance (or $all.service.swellHttp $all.service.applicationPort) | empty | not | quote }} }
-        {{- if .pool }}
-        - { name: SWELL_POOL, value: {{ .pool | quote }} }
-        - name: SWELL_NODE_ID
-          valueFrom: { fieldRef: { fieldPath: metadata.name } }
-        # What the pod offers to replicas: as much as it requests, and as its pool declares.
-        {{- range $key, $amount := merge (dict "cpu" $own.cpu) ($own.offers | default dict) }}
-        - { name: POD_{{ $key | upper | replace "-" "_" }}, value: {{ quote $amount }} }
-        {{- end }}
-        {{- if $all.service.applicationPort }}
-        # How long Spring Boot lets the requests of its own server finish.
-        - { name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE, value: {{ include "swell.gracePeriod" .root }}s }
-        {{- end }}
-        {{- end }}
-        # Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap.
-        - name: JAVA_TOOL_OPTIONS
-          value: {{ printf "-XX:ActiveProcessorCount=%d -XX:MaxRAMPercentage=%d %s" ($own.cpu | default 2 | ceil | int) (.pool | empty | ternary 60 70) $all.javaOptions | trim | quote }}
-        {{- with concat $all.env ($own.env | default list) }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- include "swell.env" . | nindent 8 }}
       ports:
         - { name: cluster, containerPort: 25520 }
         - { name: bootstrap, containerPort: 8558 }
@@ -128,13 +102,7 @@ spec:
       # Lets `swell status` quote why a pod has crashed.
       terminationMessagePolicy: FallbackToLogsOnError
       resources:
-        {{- if .pool }}
-        {{- $memory := printf "%dMi" (int $own.memoryMiB) }}
-        {{- $size := dict "requests" (dict "cpu" (toString $own.cpu) "memory" $memory) "limits" (dict "memory" $memory) }}
-        {{- mergeOverwrite $size ($own.resources | default dict) | toYaml | nindent 8 }}
-        {{- else }}
-        {{- toYaml $own.resources | nindent 8 }}
-        {{- end }}
+        {{- include "swell.resources" . | nindent 8 }}
       securityContext:
         {{- toYaml $all.securityContext | nindent 8 }}
       volumeMounts:
@@ -159,4 +127,27 @@ spec:
     - name: tmp
       emptyDir: {}
     {{- with $all.volumes }}{{ toYaml . | nindent 4 }}{{ end }}
+{{- end }}
+
+{{/* Where pods run. What controllers or a pool set replaces the value for all pods. */}}
+{{- define "swell.scheduling" -}}
+{{- $spec := dict }}
+{{- range $key := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+  {{- with get $.own $key | default (get $.all $key) }}{{ $_ := set $spec $key (deepCopy .) }}{{ end }}
+{{- end }}
+{{- $pods := dict "labelSelector" (dict "matchLabels" .selector) }}
+{{- if not .pool }}
+  {{- $constraints := $spec.topologySpreadConstraints | default list }}
+  {{- $zones := dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" "ScheduleAnyway" }}
+  {{- if not (toJson $constraints | contains $zones.topologyKey) }}
+    {{- $_ := set $spec "topologySpreadConstraints" (append $constraints $zones) }}
+  {{- end }}
+  {{- /* Not a second constraint: the scheduler would ignore both on machines without a zone. */}}
+  {{- $machines := dict "weight" 100 "podAffinityTerm" (merge (dict "topologyKey" "kubernetes.io/hostname") $pods) }}
+  {{- $_ := merge $spec (dict "affinity" (dict "podAntiAffinity" (dict "preferredDuringSchedulingIgnoredDuringExecution" (list $machines)))) }}
+{{- end }}
+{{- range $spec.topologySpreadConstraints }}
+  {{- if not .labelSelector }}{{ $_ := merge . $pods }}{{ end }}
+{{- end }}
+{{- toYaml $spec }}
 {{- end }}

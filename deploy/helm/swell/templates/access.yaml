@@ -1,4 +1,4 @@
-{{- $release := .Release.Name }}
+{{- $release := include "swell.name" . }}
 {{- $deployments := list }}
 {{- range $name, $pool := .Values.pools }}
 {{- $deployments = append $deployments (print $release "-" (include "swell.component" $name)) }}
@@ -9,6 +9,8 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ . }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
   {{- with $.Values.serviceAccountAnnotations }}
   annotations:
     {{- toYaml . | nindent 4 }}
@@ -18,6 +20,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ . }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -32,6 +36,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $release }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 rules:
   - apiGroups: [""]
     resources: [pods]
@@ -43,6 +49,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $release }}-controller
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 rules:
   # patch sets the annotations that choose the pod to remove and protect busy ones.
   - apiGroups: [""]

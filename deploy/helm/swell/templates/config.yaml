@@ -8,7 +8,9 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "swell.name" . }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 data:
   application.conf: {{ .Values.config | quote }}
   platform.conf: |
@@ -23,7 +25,7 @@ data:
       cluster { roles = [${POD_ROLE}, handle], seed-nodes = [] }
       # Pods find all others, not only the controllers' pods: if those are all replaced at once, the new ones join the
       # remaining cluster.
-      discovery { method = swell-pods, swell-pods.label-selector = "app.kubernetes.io/name={{ .Release.Name }}" }
+      discovery { method = swell-pods, swell-pods.label-selector = "app.kubernetes.io/name={{ include "swell.name" . }}" }
     }
 
     swell {
@@ -39,9 +41,10 @@ data:
 
       node-pools.{{ $name }} {
         provider = kubernetes
-        kubernetes.deployment = "{{ $.Release.Name }}-{{ include "swell.component" $name }}"
-        # A pod's CPU and its heap.
-        resources { cpu = {{ $pool.cpu }}, memory = {{ div (mul $pool.memoryMiB 64) 100 }}MiB{{ range $key, $amount := $pool.offers }}, {{ $key }} = {{ $amount }}{{ end }} }
+        kubernetes.deployment = "{{ include "swell.name" $ }}-{{ include "swell.component" $name }}"
+        {{- $jvm := include "swell.jvm" (dict "root" $ "pool" $name) | fromYaml }}
+        # A pod's CPU, and the part of its heap that replicas get.
+        resources { cpu = {{ include "swell.quantity" $pool.cpu }}, memory = {{ int $jvm.offeredMiB }}MiB{{ range $key, $amount := $pool.offers }}, {{ $key }} = {{ $amount }}{{ end }} }
         min-nodes = {{ int $pool.minNodes }}
         max-nodes = {{ int $pool.maxNodes }}
       }

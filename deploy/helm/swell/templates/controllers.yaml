@@ -4,10 +4,12 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}-controller
+  name: {{ include "swell.name" . }}-controller
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   replicas: {{ .Values.controllers.replicas }}
-  serviceName: {{ .Release.Name }}
+  serviceName: {{ include "swell.name" . }}
   # Start together: a single pod forms no cluster, so it would never be ready, and the next would not start.
   podManagementPolicy: Parallel
   selector:
@@ -29,7 +31,9 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}-controller
+  name: {{ include "swell.name" . }}-controller
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   maxUnavailable: 1
   selector:

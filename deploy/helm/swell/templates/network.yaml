@@ -1,11 +1,11 @@
-{{- $release := .Release.Name }}
+{{- $release := include "swell.name" . }}
 {{- $service := .Values.service -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ $release }}
   labels:
-    app.kubernetes.io/name: {{ $release }}
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   # Selects the controllers' pods: each answers for the whole cluster.
   clusterIP: None
@@ -21,8 +21,17 @@ kind: Service
 metadata:
   name: {{ $release }}-http
   labels:
-    app.kubernetes.io/name: {{ $release }}
+    {{- include "swell.labels" $ | nindent 4 }}
+  {{- with $service.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
+  {{- range $key, $value := pick $service "type" "loadBalancerClass" "loadBalancerSourceRanges" "externalTrafficPolicy" }}
+  {{- with $value }}
+  {{ $key }}: {{ toJson . }}
+  {{- end }}
+  {{- end }}
   selector:
     {{- include "swell.selector" (list . "node") | nindent 4 }}
   ports:
@@ -34,26 +43,30 @@ spec:
     {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-# Pods of all namespaces may call.
+# Without `from`, all sources may call. A selector would admit only pods, and so no load balancer.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $release }}-http
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   podSelector:
     matchLabels:
       {{- include "swell.selector" (list . "node") | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - from:
-        - namespaceSelector: {}
-      ports:
+    - ports:
         {{- if $service.swellHttp }}
         - { port: http }
         {{- end }}
         {{- if $service.applicationPort }}
         - { port: http-app }
         {{- end }}
+      {{- with .Values.networkPolicy.callers }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
 {{- end }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
@@ -64,6 +77,8 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $release }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   podSelector:
     matchLabels:
@@ -81,7 +96,7 @@ spec:
     - from:
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: {{ .Values.networkPolicy.monitoringNamespace }}
+              kubernetes.io/metadata.name: {{ quote .Values.networkPolicy.monitoringNamespace }}
       ports:
         - { port: management }
 {{- end }}

@@ -7,8 +7,9 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ $.Release.Name }}-{{ $component }}
+  name: {{ include "swell.name" $ }}-{{ $component }}
   labels:
+    {{- include "swell.labels" $ | nindent 4 }}
     swell.io/pool: {{ quote $name }}
 spec:
   # Without the key replicas, so that an update does not undo the scaling.
@@ -23,7 +24,9 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ $.Release.Name }}-{{ $component }}
+  name: {{ include "swell.name" $ }}-{{ $component }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 spec:
   maxUnavailable: 1
   # Otherwise a pod that crashes would keep its machine from being drained.

@@ -10,6 +10,8 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ $name }}
+  labels:
+    {{- include "swell.labels" $ | nindent 4 }}
 data:
   {{- range $key, $value := $token }}
   {{ $key }}: {{ b64enc $value }}
