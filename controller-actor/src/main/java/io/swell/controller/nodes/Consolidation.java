@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.nodes.Relocation.Purpose;
 import io.swell.controller.nodes.Room.Shape;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds nodes that can be removed, because their replicas fit on the other nodes. Empty nodes come first, then the dearest, then those
@@ -22,13 +24,13 @@ final class Consolidation {
     /** A node that can go, and where its replicas would. */
     record Surplus(HostState host, Map<DeploymentId, List<ProcessId>> destinations) {}
 
-    private static final Comparator<Room> FIRST_TO_GO = Comparator.comparing((Room room) -> room.serves)
+    private static final Comparator<Room> FIRST_TO_GO = Comparator.comparing(Room::serves)
             .thenComparingDouble(room -> -room.pricePerHour())
             .thenComparing(Room::member, Retirements.CHEAPEST_TO_EMPTY);
 
     private final Layout layout;
     private final Map<Pool, List<Surplus>> surplus = new HashMap<>();
-    private final Map<ProcessId, String> reasons = new HashMap<>();
+    private final Map<ProcessId, StayReason> reasons = new HashMap<>();
     /** Open nodes that stay so far, and on which some replica fits. */
     private final List<Room> destinations = new ArrayList<>();
 
@@ -50,15 +52,11 @@ final class Consolidation {
                 .sorted(FIRST_TO_GO)
                 .toList()) {
             Pool pool = requireNonNull(room.pool);
-            String reason = pool.whyKeeps(room.member(), left.getOrDefault(pool, 0));
-            if (reason.isEmpty()) {
-                reason = room.neededFor.isEmpty() ? empty(room, pool) : "needed for " + room.neededFor;
-            }
-            if (reason.isEmpty()) {
-                left.merge(pool, -1, Integer::sum);
-            } else {
-                reasons.put(room.member().process(), reason);
-            }
+            pool.whyKeeps(room.member(), left.getOrDefault(pool, 0))
+                    .or(room::neededFor)
+                    .or(() -> empty(room, pool))
+                    .ifPresentOrElse(
+                            why -> reasons.put(room.member().process(), why), () -> left.merge(pool, -1, Integer::sum));
         }
     }
 
@@ -68,8 +66,8 @@ final class Consolidation {
     }
 
     /** Why an open node of a pool stays; empty if it is surplus. */
-    String whyStays(ProcessId host) {
-        return reasons.getOrDefault(host, "");
+    Optional<StayReason> whyStays(ProcessId host) {
+        return Optional.ofNullable(reasons.get(host));
     }
 
     /**
@@ -103,12 +101,12 @@ final class Consolidation {
     }
 
     /** Returns why the node cannot be emptied; nothing if it was. */
-    private String empty(Room from, Pool pool) {
+    private Optional<StayReason> empty(Room from, Pool pool) {
         if (!pool.config().moveReplicas() && from.member().serves()) {
-            return "it has replicas, and move-replicas is false";
+            return Optional.of(new StayReason(Cause.MOVES_ARE_OFF));
         }
         Relocation relocation = new Relocation(layout, List.of(from), Purpose.SAVING);
-        String obstacle = relocation.allOnto(destinations);
+        Optional<StayReason> obstacle = relocation.allOnto(destinations);
         if (obstacle.isEmpty()) {
             relocation.commit();
             destinations.remove(from);

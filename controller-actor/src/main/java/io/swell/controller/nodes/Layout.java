@@ -9,6 +9,7 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Room.Shapes;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,17 +39,14 @@ final class Layout {
         final Shape shape;
         final String version;
         /** What a node stays for if it takes one of them. */
-        final String purpose;
+        final StayReason purpose;
 
-        int count;
-
-        /** False for spare room. */
-        boolean areReplicas;
+        private int count;
 
         /** Whether nodes whose processors are used up are of no use to them. */
-        boolean isStarved;
+        private boolean isStarved;
 
-        Missing(Shape shape, String version, int count, String purpose) {
+        Missing(Shape shape, String version, int count, StayReason purpose) {
             this.shape = shape;
             this.version = version;
             this.count = count;
@@ -98,14 +96,15 @@ final class Layout {
         }
 
         static int unneeded(List<Room> rooms) {
-            return (int) rooms.stream().filter(room -> room.neededFor.isEmpty()).count();
+            return (int)
+                    rooms.stream().filter(room -> room.neededFor().isEmpty()).count();
         }
 
         /** Whether spare room or the pool's minimum is planned on a node that has not joined. */
         boolean awaitsReserve(boolean evenIfDenied) {
             return Stream.of(coming, doubtful, added, evenIfDenied ? denied : List.<Room>of())
                     .flatMap(List::stream)
-                    .anyMatch(room -> room.holdsReserve);
+                    .anyMatch(Room::holdsReserve);
         }
     }
 
@@ -222,11 +221,11 @@ final class Layout {
             long count = group.stream()
                     .mapToLong(demand -> demand.missing() - kept.getOrDefault(demand.deployment(), 0))
                     .sum();
-            String purpose = "replicas of " + group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
+            String names = group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
+            StayReason purpose = new StayReason(Cause.FOR_REPLICAS, names);
             Missing missing =
                     new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
             List<Pool> pools = poolsFor(kind.shape(), kind.version());
-            missing.areReplicas = true;
             missing.isStarved = kind.isStarved() && !pools.isEmpty();
             if (!place(missing, pools)) {
                 misfits.addAll(group);
@@ -260,7 +259,7 @@ final class Layout {
         closed.remove(room);
         open.add(room);
         reopened.add(room);
-        room.neededFor = "replicas that fit on no other node";
+        room.keepFor(new StayReason(Cause.REOPENED));
     }
 
     /**
@@ -285,7 +284,7 @@ final class Layout {
             reopen(room);
             fill(List.of(room), missing);
         }
-        if (missing.count > 0 && missing.areReplicas) {
+        if (missing.count > 0 && missing.purpose.cause() == Cause.FOR_REPLICAS) {
             keepForAttempts(missing);
         }
         List<Pool> willing =
@@ -321,21 +320,21 @@ final class Layout {
                         && !room.member().refusedVersions().containsKey(missing.version))
                 .filter(room -> !room.member().serves() || room.roomFor(missing.shape) >= 1)
                 .max(Comparator.comparing(room -> room.member().serves()))
-                .ifPresent(room -> room.neededFor = "further attempts to start " + missing.purpose);
+                .ifPresent(room -> room.keepFor(new StayReason(Cause.FOR_ATTEMPTS, missing.purpose.subject())));
     }
 
     /** At its maximum, a pool can only try a new node in place of an empty one. Half a start's time tells a fault from a hiccup. */
     private void giveUpUseless(Pool pool, Missing missing) {
-        if (missing.areReplicas
+        if (missing.purpose.cause() == Cause.FOR_REPLICAS
                 && pool.isAtMaximum()
                 && !pool.isShrinking()
                 && pool.rejections.lastedMicros(missing.version, now) >= pool.startTimes.usualMicros() / 2) {
             open.stream()
-                    .filter(room -> room.pool == pool && !room.serves && room.rejects(missing.version))
+                    .filter(room -> room.pool == pool && !room.serves() && room.rejects(missing.version))
                     .findFirst()
                     .ifPresent(room -> pool.retirements.markUseless(
                             room.member(),
-                            missing.purpose + " do not start here: "
+                            "replicas of " + missing.purpose.subject() + " do not start here: "
                                     + Roster.shortened(room.member().whyRejects(missing.version))));
         }
     }
@@ -357,7 +356,7 @@ final class Layout {
     }
 
     /** Reopens closed nodes and orders new ones until the pool has this many, even if no replica needs them. */
-    void keepAtLeast(Pool pool, int nodes, String purpose) {
+    void keepAtLeast(Pool pool, int nodes) {
         Growth growth = growth(pool);
         int lacking =
                 nodes - (int) open.stream().filter(room -> room.pool == pool).count();
@@ -381,10 +380,7 @@ final class Layout {
             growth.denied.add(room);
             future.add(room);
         }
-        for (Room room : future.subList(0, lacking)) {
-            room.neededFor = purpose;
-            room.holdsReserve = true;
-        }
+        future.subList(0, lacking).forEach(room -> room.keepFor(new StayReason(Cause.FOR_MINIMUM)));
     }
 
     /** The pools whose nodes fit the replica, may have its class, and have the fewest scarce resources that it would leave unused. */
@@ -425,11 +421,7 @@ final class Layout {
                 return;
             }
             int taken = Math.min(missing.count, (int) room.roomFor(missing.shape));
-            room.take(missing.shape, taken);
-            room.planned.add(new Room.Planned(missing.shape, missing.version, taken));
-            room.serves = true;
-            room.holdsReserve |= !missing.areReplicas;
-            room.neededFor = room.neededFor.isEmpty() ? missing.purpose : room.neededFor;
+            room.plan(new Room.Planned(missing.shape, missing.version, taken), missing.purpose);
             missing.count -= taken;
         }
     }

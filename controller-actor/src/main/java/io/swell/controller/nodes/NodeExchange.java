@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.nodes.Relocation.Purpose;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +38,6 @@ final class NodeExchange {
     private static final long SEARCH_MICROS = 10 * Times.SECOND;
     private static final long FIRST_PAUSE_MICROS = Times.MINUTE;
     private static final long LONGEST_PAUSE_MICROS = Times.HOUR;
-    private static final String PURPOSE = "the replicas of a dearer node";
 
     /** @param to the pool of each new node */
     private record Offer(List<Room> from, List<Pool> to, double saving, long waitMicros) {}
@@ -78,7 +78,7 @@ final class NodeExchange {
         } else if (arrived.isEmpty() && !reserve(layout, now)) {
             fail(now);
         } else if (arrived.isEmpty()) {
-            old.forEach(room -> requireNonNull(room.mark).waitsFor = "waits for its replacement");
+            old.forEach(room -> requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_REPLACEMENT)));
         } else {
             move(old, layout, replacements, mayRemove, now);
         }
@@ -102,7 +102,7 @@ final class NodeExchange {
                 rooms.add(room == null ? layout.order(pool) : room);
             }
         }
-        rooms.forEach(room -> room.neededFor = PURPOSE);
+        rooms.forEach(room -> room.keepFor(new StayReason(Cause.FOR_EXCHANGE)));
         if (rooms.size() == to.size() && rooms.stream().allMatch(room -> room.host != null)) {
             rooms.forEach(room -> arrived.add(room.member().process()));
         }
@@ -113,20 +113,21 @@ final class NodeExchange {
         List<Room> destinations = new ArrayList<>();
         for (Room room : layout.open) {
             boolean isArrived = arrived.contains(room.member().process());
-            room.isNew |= isArrived;
-            room.neededFor = isArrived ? PURPOSE : room.neededFor;
-            if (room.mark == null && (isArrived || room.serves || !room.isRemovable)) {
+            if (isArrived) {
+                room.arrivedForExchange();
+            }
+            if (room.mark == null && (isArrived || room.serves() || !room.isRemovable)) {
                 destinations.add(room);
             }
         }
         Relocation together = new Relocation(layout, old, Purpose.SAVING);
-        if (!together.allOnto(destinations).isEmpty()) {
+        if (together.allOnto(destinations).isPresent()) {
             fail(now);
             return;
         }
         together.commit();
         for (Room room : old) {
-            requireNonNull(room.mark).waitsFor = Retirements.ITS_TURN;
+            requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_TURN));
             if (mayRemove && replacements.offer(room, together)) {
                 from.remove(room.member().process());
             }
@@ -151,9 +152,9 @@ final class NodeExchange {
         List<Room> staying = layout.open.stream()
                 .filter(room -> room.mark == null
                         && (room.pool == null
-                                || !consolidation
+                                || consolidation
                                         .whyStays(room.member().process())
-                                        .isEmpty()))
+                                        .isPresent()))
                 .toList();
         List<Pool> sellers =
                 pools.stream().filter(pool -> isReliable(pool, layout, now)).toList();

@@ -9,6 +9,7 @@ import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.NodeSupply;
 import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Room.Shape;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,7 @@ public final class NodePlanner implements NodeSupply {
         Layout layout = new Layout(fleet, pools, now);
         Set<Shape> shapes = layout.shapesInUse();
         pools.values().forEach(pool -> pool.ledger.count(pool, layout, shapes, now));
-        String hold = whyNoneIsRemoved(fleet, hasWatched);
+        Optional<Hold> hold = removalsHeld(fleet, hasWatched);
         Replacements replacements = new Replacements(layout, pools.values(), now);
         if (!isEnding) {
             layout.placeMissing(fleet.deployments());
@@ -82,8 +84,7 @@ public final class NodePlanner implements NodeSupply {
             pools.values().forEach(pool -> pool.doubtSize(now));
         }
         Consolidation consolidation = new Consolidation(layout);
-        if (hold.isEmpty()
-                && pools.values().stream().allMatch(pool -> pool.rollout().isEmpty())) {
+        if (hold.isEmpty() && pools.values().stream().noneMatch(Pool::isRollingOut)) {
             exchange.search(layout, consolidation, pools.values(), now);
         }
         Set<HostState> reopened =
@@ -118,18 +119,16 @@ public final class NodePlanner implements NodeSupply {
     }
 
     private void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
-        pools.values().forEach(pool -> pool.keepOneFor(""));
+        pools.values().forEach(pool -> pool.keepOneFor(Optional.empty()));
         for (DeploymentId worker : unread) {
             Demand demand = layout.demands.get(worker);
             if (demand != null) {
                 readerFor(demand, layout, now)
-                        .ifPresent(
-                                pool -> pool.keepOneFor("no process outside the pools reads the backlog of " + worker));
+                        .ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.READS_BACKLOG, worker))));
             }
         }
-        lastWayIn(layout)
-                .ifPresent(pool -> pool.keepOneFor("callers enter through this pool, and need a node to call"));
-        pools.values().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes(), "the pool's minimum"));
+        lastWayIn(layout).ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.LAST_WAY_IN))));
+        pools.values().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes()));
     }
 
     /** The pool that must keep a node, since without one no call could arrive that would wake it. */
@@ -155,18 +154,18 @@ public final class NodePlanner implements NodeSupply {
                         .thenComparingDouble(pool -> pool.config().pricePerHour()));
     }
 
-    private String whyNoneIsRemoved(FleetSnapshot fleet, boolean hasWatched) {
+    private Optional<Hold> removalsHeld(FleetSnapshot fleet, boolean hasWatched) {
         if (isEnding) {
-            return "the cluster ends";
+            return Optional.of(Hold.CLUSTER_ENDS);
         }
         if (!fleet.allReported()) {
-            return "a member has not reported its replicas";
+            return Optional.of(Hold.MEMBER_UNREPORTED);
         }
         if (fleet.hosts().stream()
                 .anyMatch(host -> !host.reachable() && host.phase() != Phase.SEALED && host.serves())) {
-            return "the replicas of an unreachable node may need capacity";
+            return Optional.of(Hold.NODE_UNREACHABLE);
         }
-        return hasWatched ? "" : "the controller has not watched the load for a look-back period";
+        return hasWatched ? Optional.empty() : Optional.of(Hold.LOAD_UNWATCHED);
     }
 
     /** @param longest empty if no deployment runs on nodes */
@@ -220,14 +219,16 @@ public final class NodePlanner implements NodeSupply {
 
     /** Has one node retired, by its id or its address. */
     public Optional<String> drain(String node) {
-        return withNode(node, pool -> pool.retirements.drain(pool.idOf(node)));
+        return withNode(node, (pool, id) -> pool.retirements
+                .drain(id)
+                .map(why -> "node " + Roster.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
     }
 
     public Optional<String> cancelDrain(String node) {
-        return withNode(node, pool -> pool.retirements.cancelDrain(pool.idOf(node)));
+        return withNode(node, (pool, id) -> pool.retirements.cancelDrain(id));
     }
 
-    private Optional<String> withNode(String node, Function<Pool, Optional<String>> order) {
+    private Optional<String> withNode(String node, BiFunction<Pool, String, Optional<String>> order) {
         List<String> names = pools.keySet().stream()
                 .filter(name -> !requireNonNull(pools.get(name)).idOf(node).isEmpty())
                 .toList();
@@ -236,7 +237,7 @@ public final class NodePlanner implements NodeSupply {
         }
         return names.isEmpty()
                 ? Optional.of("no pool has a node " + Roster.shortened(node))
-                : withOwnPool(names.get(0), order);
+                : withOwnPool(names.get(0), pool -> order.apply(pool, pool.idOf(node)));
     }
 
     private Optional<String> withOwnPool(String name, Function<Pool, Optional<String>> order) {
@@ -251,7 +252,9 @@ public final class NodePlanner implements NodeSupply {
 
     /** Empty unless the pool has a roll that is not done. */
     public Optional<RollProgress> rollOf(String name) {
-        return Optional.ofNullable(pools.get(name)).flatMap(pool -> pool.retirements.rollProgress());
+        return Optional.ofNullable(pools.get(name))
+                .flatMap(pool -> pool.retirements.roll.progress(
+                        pool.config(), pool.roster.live(), () -> ReasonText.ofRoll(pool)));
     }
 
     /** Empty unless the node is to be retired for such a reason, as of the latest plan. */

@@ -11,6 +11,7 @@ import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
+import io.swell.controller.nodes.Strangers.Stranger;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.protocol.NodesStatus;
@@ -35,7 +36,7 @@ record Plan(
         Consolidation consolidation,
         Strangers strangers,
         Map<Pool, List<Surplus>> waiting,
-        String hold,
+        Optional<Hold> hold,
         Optional<LongestDrain> longestDrain,
         long atMicros) {
 
@@ -104,7 +105,7 @@ record Plan(
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
-        if (pool.managedBy().isEmpty() && !layout.growth(pool).denied.isEmpty() && wanted(pool) > pool.mostNodes()) {
+        if (pool.isOwn() && !layout.growth(pool).denied.isEmpty() && wanted(pool) > pool.mostNodes()) {
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
@@ -120,7 +121,7 @@ record Plan(
             troubles.add("the roll has stopped: " + pool.retirements.roll.whyStopped());
         }
         layout.open.stream()
-                .filter(room -> room.pool == pool && room.mark != null && room.mark.isBlocked && !pool.isShrinking())
+                .filter(room -> room.pool == pool && room.mark != null && room.mark.isBlocked() && !pool.isShrinking())
                 .limit(1)
                 .forEach(room -> troubles.add("node " + room.member().node().id() + " is " + whyRetires(room, pool)));
         troubles.removeIf(String::isEmpty);
@@ -129,7 +130,7 @@ record Plan(
 
     /** What has kept nodes from going for unusually long. It follows from the nodes' state, so it holds between failing calls too. */
     private String blockade(Pool pool) {
-        if (!pool.rollout().isEmpty()) {
+        if (pool.isRollingOut()) {
             return pool.isOwn() && pool.isRolloutOverdue(atMicros)
                     ? pool.rollout() + " does not finish, and no node is removed until it does: complete it or undo it"
                     : "";
@@ -142,12 +143,14 @@ record Plan(
     }
 
     private String unmatched(Pool pool) {
-        String who = pool.roster.entries().stream()
+        return pool.roster.entries().stream()
                 .filter(entry -> entry.stage() == Roster.Stage.ANONYMOUS || (entry.isSpared() && entry.isOverdue()))
-                .map(entry -> strangers.whoMayRunOnMachineFrom(entry.sinceMicros()))
+                .map(entry -> strangers.onMachineFrom(entry.sinceMicros()))
                 .findFirst()
-                .orElseGet(() -> strangers.whoClaims(pool.config().name(), atMicros));
-        return who.isEmpty() ? "" : who + "; no running machine is ended unless it is known to be empty";
+                .orElseGet(() -> strangers.claiming(pool.config().name(), atMicros))
+                .findFirst()
+                .map(who -> ReasonText.of(who) + "; no running machine is ended unless it is known to be empty")
+                .orElse("");
     }
 
     private String notJoined(Entry entry) {
@@ -164,9 +167,9 @@ record Plan(
     }
 
     private NodeStatus absent(Entry entry) {
-        String who = entry.isSpared() && !entry.isComing() ? strangers.whoMayRunOnMachineFrom(entry.sinceMicros()) : "";
-        if (!who.isEmpty()) {
-            return new NodeStatus(entry.id(), "", "open", 0, 0, "it may be serving, since " + who);
+        Optional<Stranger> who = strangers.onMachineFrom(entry.sinceMicros()).findFirst();
+        if (who.isPresent() && entry.isSpared() && !entry.isComing()) {
+            return new NodeStatus(entry.id(), "", "open", 0, 0, "it may be serving, since " + ReasonText.of(who.get()));
         }
         if (entry.isSurge() && !entry.isUnwanted()) {
             String why = entry.problem().isEmpty() ? "a rollout has added it to replace a node" : notJoined(entry);
@@ -194,16 +197,18 @@ record Plan(
 
     private String whyRetires(Room room, Pool pool) {
         Mark mark = requireNonNull(room.mark);
-        return mark.reason.words()
+        return ReasonText.of(mark.reason)
                 + (mark.detail.isEmpty() ? "" : " (" + mark.detail + ")")
                 + ": "
-                + (room.member().phase() == Phase.OPEN ? mark.waitsFor : whyIsThere(room.member(), pool));
+                + (room.member().phase() == Phase.OPEN
+                        ? ReasonText.of(mark.whyStays())
+                        : whyIsThere(room.member(), pool));
     }
 
     private String whyIsThere(HostState host, Pool pool) {
         boolean isEmptied = host.phase() == Phase.SEALED
                 || (host.phase() == Phase.CLOSED && host.replicas().isEmpty());
-        if (isEmptied && !pool.rollout().isEmpty()) {
+        if (isEmptied && pool.isRollingOut()) {
             return "waits for " + pool.rollout();
         }
         return switch (host.phase()) {
@@ -222,11 +227,11 @@ record Plan(
     }
 
     private String whyOpen(HostState host, Pool pool) {
-        String reason = consolidation.whyStays(host.process());
-        if (!reason.isEmpty()) {
-            return reason;
+        Optional<StayReason> reason = consolidation.whyStays(host.process());
+        if (reason.isPresent()) {
+            return ReasonText.of(reason.get());
         }
-        if (!pool.managedBy().isEmpty()) {
+        if (!pool.isOwn()) {
             return "not needed, but " + pool.managedBy() + " sizes the pool";
         }
         int position = waiting.getOrDefault(pool, List.of()).stream()
@@ -240,10 +245,10 @@ record Plan(
         if (left > 0) {
             return "not needed; keep-empty ends in " + Times.words(left);
         }
-        if (!pool.rollout().isEmpty()) {
+        if (pool.isRollingOut()) {
             return "not needed, but waits for " + pool.rollout();
         }
-        return "not needed, but " + (hold.isEmpty() ? "another node moves its replicas first" : hold);
+        return "not needed, but " + hold.map(ReasonText::of).orElse("another node moves its replicas first");
     }
 
     private NodeStatus describe(Room room, String why) {

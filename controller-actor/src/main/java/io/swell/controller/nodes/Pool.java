@@ -10,6 +10,7 @@ import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Layout.Growth;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
@@ -60,8 +61,8 @@ final class Pool {
     private int providersMinimum;
     private int providersMaximum = NodeListing.NO_MAXIMUM;
     private double spare;
-    /** Why it keeps one node although {@code min-nodes} is 0; empty if it does not. */
-    private String keepsOneFor = "";
+    /** Why it keeps one node although {@code min-nodes} is 0. */
+    private Optional<StayReason> keepsOneFor = Optional.empty();
 
     private int openNodes;
     private long listingsBeforeRoll = Long.MAX_VALUE;
@@ -153,7 +154,7 @@ final class Pool {
 
     /** Whether nodes may be closed now. During a rollout the empty ones are its new nodes, which it waits for. */
     boolean mayClose() {
-        return mayChange() && rollout.isEmpty();
+        return mayChange() && !isRollingOut();
     }
 
     /** What is replacing the pool's nodes, other than Swell; empty for nothing. */
@@ -161,10 +162,14 @@ final class Pool {
         return rollout;
     }
 
+    boolean isRollingOut() {
+        return !rollout.isEmpty();
+    }
+
     /** Whether the rollout has taken much longer than starting each node once. */
     boolean isRolloutOverdue(long now) {
         long expected = Math.max(1, roster.live()) * startTimes.overdueMicros();
-        return !rollout.isEmpty() && now - rolloutBeganMicros >= Math.max(Times.MINUTE, expected);
+        return isRollingOut() && now - rolloutBeganMicros >= Math.max(Times.MINUTE, expected);
     }
 
     /** Whether calls enter the cluster through its nodes, or did through the last ones that it had. */
@@ -182,7 +187,7 @@ final class Pool {
                 : members.stream().anyMatch(host -> host.node().servesCallers());
         line.listing().ifPresent(listing -> {
             managedBy = Roster.shortened(listing.managedBy());
-            rolloutBeganMicros = rollout.isEmpty() ? now : rolloutBeganMicros;
+            rolloutBeganMicros = isRollingOut() ? rolloutBeganMicros : now;
             rollout = Roster.shortened(listing.rollout());
             providersMinimum = listing.minimum();
             providersMaximum = listing.maximum();
@@ -360,8 +365,7 @@ final class Pool {
         return spare;
     }
 
-    /** @param purpose empty for none */
-    void keepOneFor(String purpose) {
+    void keepOneFor(Optional<StayReason> purpose) {
         keepsOneFor = purpose;
     }
 
@@ -380,22 +384,21 @@ final class Pool {
      *
      * @param open nodes that the pool would have with it
      */
-    String whyKeeps(HostState host, int open) {
+    Optional<StayReason> whyKeeps(HostState host, int open) {
         if (host.kind() != Kind.PLAIN) {
-            return "it may run the controller";
+            return Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
         }
         if (isOwn() && !isMatched(host)) {
-            return roster.find(host.node().id()) == null
-                    ? "the provider does not list it"
-                    : "another member has the same id";
+            return Optional.of(
+                    new StayReason(roster.find(host.node().id()) == null ? Cause.UNLISTED : Cause.SHARED_ID));
         }
         if (open > fewestNodes()) {
-            return "";
+            return Optional.empty();
         }
         if (providersMinimum > config.minNodes()) {
-            return "the provider's minimum is " + providersMinimum;
+            return Optional.of(new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum));
         }
-        return config.minNodes() > 0 ? "min-nodes is " + config.minNodes() : keepsOneFor;
+        return config.minNodes() > 0 ? Optional.of(new StayReason(Cause.MIN_NODES, config.minNodes())) : keepsOneFor;
     }
 
     long keepEmptyMicros() {
@@ -460,15 +463,19 @@ final class Pool {
             } else if (host.phase() == Phase.CLOSED
                     && mark != null
                     && mark.reason == RetireReason.ABOVE_MAX
-                    && !mark.hasBegun) {
-                mark.hasBegun = true; // it was closed for another reason, which let its replicas wait for room
+                    && !mark.hasTurn()) {
+                mark.stays(
+                        new StayReason(
+                                Cause
+                                        .AWAITS_REPLACEMENT)); // it was closed for another reason, which let its
+                                                               // replicas wait for room
                 commands.add(new NodeCommand.Close(host.process(), Map.of(), true));
             } else if (host.phase() == Phase.SEALED && host.reachable()) {
-                commands.add(new NodeCommand.Seal(host.process(), !rollout.isEmpty()));
+                commands.add(new NodeCommand.Seal(host.process(), isRollingOut()));
             } else if (host.phase() == Phase.CLOSED
                     && host.replicas().isEmpty()
                     && !reopened.contains(host)
-                    && rollout.isEmpty()) {
+                    && !isRollingOut()) {
                 if (isGoing(host) || (isOwn() && isMatched(host))) {
                     roster.dismiss(host.node().id());
                     commands.add(new NodeCommand.Seal(host.process(), false));
@@ -481,7 +488,7 @@ final class Pool {
 
     /** Orders what the plan has added, takes back what is stuck and no longer needed, and removes what is sealed. */
     void call(Growth planned, boolean mayRemove, List<NodeCommand> commands, long now) {
-        if (planned.unneededOrders() == 0 || !mayRemove || !rollout.isEmpty()) {
+        if (planned.unneededOrders() == 0 || !mayRemove || isRollingOut()) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
             roster.withdrawStuck(Growth.unneeded(planned.coming), Growth.unneeded(planned.doubtful));

@@ -6,6 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.nodes.Room.Shape;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -15,7 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class Relocation {
      */
     private record Mover(@Nullable DeploymentId deployment, Shape shape, String version, double cpu, Room from) {}
 
-    private record Move(Mover mover, Room to, boolean servedBefore) {}
+    private record Move(Mover mover, Room to) {}
 
     /** Of a replica that declares no resources. */
     private static final double LEAST_WORTH = 1e-9;
@@ -48,7 +49,7 @@ final class Relocation {
     private final List<Move> moves = new ArrayList<>();
     private final List<Room> bought = new ArrayList<>();
     private List<Mover> left = new ArrayList<>();
-    private String obstacle = "";
+    private Optional<StayReason> obstacle = Optional.empty();
 
     Relocation(Layout layout, List<Room> from, Purpose purpose) {
         this.layout = layout;
@@ -67,12 +68,12 @@ final class Relocation {
     private void add(DeploymentId deployment, Room from) {
         Demand demand = layout.demands.get(deployment);
         if (demand == null || !demand.canMove() || (purpose == Purpose.SAVING && demand.isFailing())) {
-            obstacle = "replicas of " + deployment + " are being replaced, or fail to start";
+            obstacle = Optional.of(new StayReason(Cause.UNSETTLED_REPLICAS, deployment));
             return;
         }
         Shape shape = layout.shapes.of(demand.resources());
         if (shape.isNothing() && purpose == Purpose.SAVING) {
-            obstacle = deployment + " declares no resources, so it is unknown where else it fits";
+            obstacle = Optional.of(new StayReason(Cause.NO_RESOURCES, deployment));
         }
         left.add(new Mover(deployment, shape, demand.version(), cpuOf(deployment, from.member()), from));
     }
@@ -98,7 +99,7 @@ final class Relocation {
     }
 
     /** Why the replicas cannot move now, wherever there is room; empty if they can. */
-    String obstacle() {
+    Optional<StayReason> obstacle() {
         return obstacle;
     }
 
@@ -107,12 +108,12 @@ final class Relocation {
     }
 
     /** Moves all replicas to these rooms, or none. Returns why that failed; empty if it did not. */
-    String allOnto(List<Room> rooms) {
+    Optional<StayReason> allOnto(List<Room> rooms) {
         for (Mover mover : obstacle.isEmpty() ? left : List.<Mover>of()) {
             if (!move(mover, rooms)) {
-                String why = whyNoRoom(mover, rooms);
+                Cause why = whyNoRoom(mover, rooms);
                 undo();
-                return why;
+                return Optional.of(new StayReason(why, String.valueOf(mover.deployment())));
             }
         }
         left = List.of();
@@ -162,8 +163,7 @@ final class Relocation {
         double worth = 0;
         for (Mover mover : left) {
             if (suits(mover, room) && room.roomFor(mover.shape()) >= 1 && accepts(room, mover)) {
-                room.take(mover.shape(), 1);
-                room.spareCpu -= mover.cpu();
+                room.moveIn(mover.shape(), mover.cpu(), 1);
                 worth += Math.max(LEAST_WORTH, scale.shareOf(mover.shape()));
             }
         }
@@ -186,10 +186,8 @@ final class Relocation {
                 rooms, mover.shape(), others, room -> accepts(room, mover) && keepsSpread(room, mover, others));
         spread.add(mover.deployment(), to == null ? mover.from() : to, 1);
         if (to != null) {
-            moves.add(new Move(mover, to, to.serves));
-            to.take(mover.shape(), 1);
-            to.spareCpu -= mover.cpu();
-            to.serves = true;
+            moves.add(new Move(mover, to));
+            to.moveIn(mover.shape(), mover.cpu(), 1);
         }
         return to != null;
     }
@@ -200,7 +198,7 @@ final class Relocation {
             return false;
         }
         if (purpose == Purpose.SAVING) {
-            return mover.cpu() <= room.spareCpu && !wastesScarce(room, mover);
+            return mover.cpu() <= room.spareCpu() && !wastesScarce(room, mover);
         }
         // Replicas without resources would all fit on one node, so those of each node get an empty one.
         return !mover.shape().isNothing() || room.host == null || !room.host.serves();
@@ -214,25 +212,21 @@ final class Relocation {
 
     /** The platform chooses the zone of a new node, so any will do. */
     private boolean keepsSpread(Room room, Mover mover, Spread.Counts others) {
-        return purpose == Purpose.NECESSITY || room.isNew || others.inZoneOf(room) <= others.inZoneOf(mover.from());
+        return purpose == Purpose.NECESSITY || room.isNew() || others.inZoneOf(room) <= others.inZoneOf(mover.from());
     }
 
-    private String whyNoRoom(Mover mover, List<Room> rooms) {
+    private Cause whyNoRoom(Mover mover, List<Room> rooms) {
         List<Room> fitting = rooms.stream()
                 .filter(room -> room != mover.from() && room.roomFor(mover.shape()) >= 1)
                 .filter(room -> !room.doubts(mover.version()))
                 .toList();
-        String replica = "a replica of " + mover.deployment();
-        Predicate<Room> isPlain = room -> !wastesScarce(room, mover);
         if (fitting.isEmpty()) {
-            return replica + " fits on no other node";
+            return Cause.NO_ROOM;
         }
         if (fitting.stream().anyMatch(room -> accepts(room, mover))) {
-            return replica + " fits on no other node that keeps it spread over zones";
+            return Cause.NO_ROOM_IN_ZONE;
         }
-        return fitting.stream().anyMatch(isPlain)
-                ? "the other nodes lack the CPU that its replicas really use"
-                : replica + " fits only on nodes with resources that it does not need";
+        return fitting.stream().allMatch(room -> wastesScarce(room, mover)) ? Cause.ONLY_SCARCE_ROOM : Cause.NO_CPU;
     }
 
     /** Gives all room back. */
@@ -240,9 +234,7 @@ final class Relocation {
         for (int i = moves.size() - 1; i >= 0; i--) {
             Move move = moves.get(i);
             Mover mover = move.mover();
-            move.to().take(mover.shape(), -1);
-            move.to().spareCpu += mover.cpu();
-            move.to().serves = move.servedBefore();
+            move.to().moveIn(mover.shape(), mover.cpu(), -1);
             layout.spread().add(mover.deployment(), move.to(), -1);
             layout.spread().add(mover.deployment(), mover.from(), 1);
         }
@@ -251,7 +243,7 @@ final class Relocation {
 
     /** Keeps the rooms that it has used, and has the new nodes ordered. */
     void commit() {
-        moves.forEach(move -> move.to().neededFor = "the replicas of a node that goes");
+        moves.forEach(move -> move.to().keepFor(new StayReason(Cause.FOR_RELOCATION)));
         bought.forEach(room -> layout.growth(requireNonNull(room.pool)).added.add(room));
     }
 

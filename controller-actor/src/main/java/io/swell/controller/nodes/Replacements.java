@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.nodes.Relocation.Purpose;
 import io.swell.controller.nodes.Retirements.Mark;
+import io.swell.controller.nodes.StayReason.Cause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,29 +60,25 @@ final class Replacements {
     }
 
     private void findRoom(Room room, Pool pool, Mark mark) {
-        mark.isBlocked = false;
-        if (!pool.rollout().isEmpty()) {
-            mark.waitsFor = "waits for " + pool.rollout();
+        if (pool.isRollingOut()) {
+            mark.stays(new StayReason(Cause.AWAITS_ROLLOUT, pool.rollout()));
             return;
         }
-        mark.hasBegun = turns(pool) > 0
-                || (mark.reason != RetireReason.OUTDATED && !room.member().serves());
-        if (!mark.hasBegun) {
-            mark.waitsFor = Retirements.ITS_TURN;
+        if (turns(pool) <= 0
+                && (mark.reason == RetireReason.OUTDATED || room.member().serves())) {
+            mark.stays(new StayReason(Cause.AWAITS_TURN));
             return;
         }
         Relocation relocation = relocate(room, pool, mark.reason);
         if (!relocation.isDone() && mark.reason != RetireReason.ABOVE_MAX) {
             relocation.undo();
-            mark.hasBegun = false;
-            mark.isBlocked = relocation.obstacle().isEmpty();
-            mark.waitsFor = mark.isBlocked ? whyNoNode(pool) : relocation.obstacle();
+            mark.stays(relocation.obstacle().orElseGet(() -> whyNoNode(pool)));
             return;
         }
         relocation.commit();
         layout.open.remove(room);
         turns.merge(pool, -1, Integer::sum);
-        mark.waitsFor = "waits for its replacement";
+        mark.stays(new StayReason(Cause.AWAITS_REPLACEMENT));
         if (!relocation.awaitsNode()) {
             ready.add(new Ready(room, relocation));
         }
@@ -115,13 +112,9 @@ final class Replacements {
         return layout.open.stream().filter(which).toList();
     }
 
-    private String whyNoNode(Pool pool) {
-        if (!pool.isAtMaximum()) {
-            return "its replicas fit on no other node, and no node can be requested for them now";
-        }
-        return pool.isShrinking()
-                ? "its replacement is requested when another node has gone; " + pool.maximumInWords()
-                : "its replacement needs one node more, but " + pool.maximumInWords();
+    private static StayReason whyNoNode(Pool pool) {
+        Cause atMaximum = pool.isShrinking() ? Cause.AT_MAXIMUM_FOR_NOW : Cause.AT_MAXIMUM;
+        return new StayReason(pool.isAtMaximum() ? atMaximum : Cause.NO_NEW_NODE, pool.maximumInWords());
     }
 
     /** Has a node of an exchange closed in this plan, if it is its turn. Returns whether it is. */

@@ -7,6 +7,7 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.nodes.Roster.Entry;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,27 +24,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class Retirements {
 
-    static final String ITS_TURN = "waits for its turn";
-
-    /** Of one node. */
+    /** Why one node is to be retired, and how far that has come. */
     static final class Mark {
 
         final RetireReason reason;
-        /** May be empty. */
+        /** The evidence that the status shows; may be empty. */
         final String detail;
 
-        /** Whether it has its turn in {@code max-retiring}. It keeps that, so that no replacement is ordered in vain. */
-        boolean hasBegun;
-
-        /** As of the latest plan. */
-        String waitsFor = ITS_TURN;
-
-        /** Whether it waits for something that only an operator can change. */
-        boolean isBlocked;
+        private StayReason whyStays = new StayReason(Cause.AWAITS_TURN);
+        private boolean hasTurn;
 
         private Mark(RetireReason reason, String detail) {
             this.reason = reason;
             this.detail = detail;
+        }
+
+        /** A node has its turn in {@code max-retiring} while it awaits its replacement, and keeps it through a rollout. */
+        void stays(StayReason why) {
+            whyStays = why;
+            hasTurn = why.cause() == Cause.AWAITS_REPLACEMENT || (hasTurn && why.cause() == Cause.AWAITS_ROLLOUT);
+        }
+
+        StayReason whyStays() {
+            return whyStays;
+        }
+
+        boolean hasTurn() {
+            return hasTurn;
+        }
+
+        /** Whether its replacement cannot be requested. */
+        boolean isBlocked() {
+            Cause cause = whyStays.cause();
+            return cause == Cause.NO_NEW_NODE || cause == Cause.AT_MAXIMUM || cause == Cause.AT_MAXIMUM_FOR_NOW;
         }
 
         /** A saving is given up when the node's room is needed; the other reasons hold. */
@@ -160,14 +173,14 @@ final class Retirements {
     }
 
     /** Returns why the node cannot be drained; empty if it is. */
-    Optional<String> drain(String id) {
+    Optional<StayReason> drain(String id) {
         Entry entry = pool.roster.find(id);
-        String obstacle = entry == null ? "the provider does not list it" : whyCannotRetire(entry);
-        if (!obstacle.isEmpty()) {
-            return Optional.of("node " + Roster.shortened(id) + " cannot be drained: " + obstacle);
+        Optional<StayReason> obstacle =
+                entry == null ? Optional.of(new StayReason(Cause.UNLISTED)) : whyCannotRetire(entry);
+        if (obstacle.isEmpty()) {
+            drained.add(id);
         }
-        drained.add(id);
-        return Optional.empty();
+        return obstacle;
     }
 
     Optional<String> cancelDrain(String id) {
@@ -178,42 +191,15 @@ final class Retirements {
         return drained.remove(id) ? Optional.empty() : Optional.of("node " + Roster.shortened(id) + " is not drained");
     }
 
-    private static String whyCannotRetire(Entry entry) {
+    static Optional<StayReason> whyCannotRetire(Entry entry) {
         HostState host = entry.host();
         if (host == null) {
-            return entry.isSpared() ? "it may be a member that cannot be matched to a machine" : "";
+            return entry.isSpared() ? Optional.of(new StayReason(Cause.MAY_BE_STRANGER)) : Optional.empty();
         }
         if (entry.isShared()) {
-            return "two members have its id";
+            return Optional.of(new StayReason(Cause.SHARED_ID));
         }
-        return host.kind() == Kind.PLAIN ? "" : "it may run the controller";
-    }
-
-    Optional<RollProgress> rollProgress() {
-        return roll.progress(pool.config(), pool.roster.live(), this::whatTheRollWaitsFor);
-    }
-
-    private String whatTheRollWaitsFor() {
-        List<Entry> left = pool.roster.entries().stream()
-                .filter(entry -> roll.isOutdated(entry.id()))
-                .toList();
-        for (HostState host : inTurn()) {
-            Mark mark = requireNonNull(of(host));
-            if (roll.isOutdated(host.node().id()) && host.phase() == Phase.OPEN && !mark.waitsFor.equals(ITS_TURN)) {
-                return "node " + host.node().id() + ": " + mark.waitsFor;
-            }
-        }
-        if (pool.moving() > 0) {
-            return "replicas are being replaced";
-        }
-        for (Entry entry : left) {
-            if (!whyCannotRetire(entry).isEmpty()) {
-                return "node " + entry.id() + " must be replaced manually: " + whyCannotRetire(entry);
-            }
-        }
-        return left.stream().anyMatch(entry -> !entry.isUnwanted() && entry.host() != null)
-                ? "requests and jobs finish on old nodes"
-                : "";
+        return host.kind() == Kind.PLAIN ? Optional.empty() : Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
     }
 
     Optional<RetireReason> reasonOf(String id) {
@@ -242,11 +228,11 @@ final class Retirements {
         return marks.isEmpty();
     }
 
-    /** The marked nodes, in the order in which they get their turns. */
+    /** The marked nodes, in the order in which they get their turns. A node keeps its turn, so that no replacement is ordered in vain. */
     List<HostState> inTurn() {
         return pool.hosts().stream()
                 .filter(host -> of(host) != null)
-                .sorted(Comparator.comparing((HostState host) -> !requireNonNull(of(host)).hasBegun)
+                .sorted(Comparator.comparing((HostState host) -> !requireNonNull(of(host)).hasTurn)
                         .thenComparing(host -> requireNonNull(of(host)).reason)
                         .thenComparing(CHEAPEST_TO_EMPTY))
                 .toList();

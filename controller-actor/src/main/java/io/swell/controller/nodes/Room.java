@@ -8,12 +8,14 @@ import io.swell.controller.fleet.HostRank;
 import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.Retirements.Mark;
+import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -97,20 +99,22 @@ final class Room {
 
     final List<Planned> planned = new ArrayList<>(0);
 
-    /** Whether the node has not joined, or was ordered for the exchange that is under way. */
-    boolean isNew;
+    /** Whether it was ordered for the exchange that is under way. */
+    private boolean isOrderedForExchange;
+
+    /** Replicas that a {@link Relocation} has moved here. */
+    private int movedIn;
 
     /** Whether replicas start or run here, or are planned to. */
-    boolean serves;
+    private boolean serves;
 
     /** Whether it is planned for spare room or the pool's minimum. */
-    boolean holdsReserve;
+    private boolean holdsReserve;
 
     /** Processors that replicas which move here may really use. */
-    double spareCpu;
+    private double spareCpu;
 
-    /** Why this plan needs the room; empty if it does not. */
-    String neededFor = "";
+    private Optional<StayReason> neededFor = Optional.empty();
 
     private final int scarceKinds;
     private final double[] size;
@@ -123,7 +127,6 @@ final class Room {
         this.mark = host == null || pool == null ? null : pool.retirements.of(host);
         this.zone = host == null ? "" : host.node().zone();
         this.isRemovable = pool != null && (host == null || host.kind() == Kind.PLAIN);
-        this.isNew = host == null;
         this.serves = host != null && host.serves();
         this.isSaturated = host != null && serves && host.isUsedUp();
         this.spareCpu = host == null || (!serves && host.use().isPresent())
@@ -211,7 +214,7 @@ final class Room {
                 0,
                 mark != null,
                 isSaturated,
-                Tenure.of(isRemovable, serves || (host != null && pool != null && pool.keepsAll())),
+                Tenure.of(isRemovable, serves() || (host != null && pool != null && pool.keepsAll())),
                 !shape.isNothing(),
                 unusedScarceKinds(shape),
                 others.inZoneOf(this),
@@ -231,6 +234,53 @@ final class Room {
                 free[need.kinds[i]] -= count * need.amounts[i];
             }
         }
+    }
+
+    /** Puts missing replicas or spare room here. The first purpose stays. */
+    void plan(Planned more, StayReason purpose) {
+        take(more.shape(), more.count());
+        planned.add(more);
+        serves = true;
+        holdsReserve |= purpose.cause() == Cause.FOR_SPARE;
+        keepFor(neededFor.orElse(purpose));
+    }
+
+    /** @param count of replicas that each really use that CPU; negative to take them back */
+    void moveIn(Shape need, double cpu, int count) {
+        take(need, count);
+        spareCpu -= count * cpu;
+        movedIn += count;
+    }
+
+    void keepFor(StayReason purpose) {
+        neededFor = Optional.of(purpose);
+        holdsReserve |= purpose.cause() == Cause.FOR_MINIMUM;
+    }
+
+    /** Why this plan needs the room. */
+    Optional<StayReason> neededFor() {
+        return neededFor;
+    }
+
+    boolean serves() {
+        return serves || movedIn > 0;
+    }
+
+    void arrivedForExchange() {
+        isOrderedForExchange = true;
+        keepFor(new StayReason(Cause.FOR_EXCHANGE));
+    }
+
+    boolean isNew() {
+        return host == null || isOrderedForExchange;
+    }
+
+    boolean holdsReserve() {
+        return holdsReserve;
+    }
+
+    double spareCpu() {
+        return spareCpu;
     }
 
     /** The largest share of a resource that one such replica takes here. */

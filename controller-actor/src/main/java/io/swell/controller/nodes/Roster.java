@@ -343,7 +343,9 @@ final class Roster {
         int presumed = presumed();
         for (Entry entry : entries.values()) {
             boolean isAbsent = entry.host == null && !entry.isEnding() && !entry.wasSealed;
-            int candidates = isAbsent && entry.runs() ? strangers.mayRunOnMachineFrom(entry.sinceMicros) : 0;
+            long candidates = isAbsent && entry.runs()
+                    ? strangers.onMachineFrom(entry.sinceMicros).count()
+                    : 0;
             entry.isSpared = candidates > 0 || (isAbsent && entry.runs() && !allReported);
             long age = now - entry.sinceMicros;
             if (entry.stage == Stage.ANONYMOUS && candidates == 0) {

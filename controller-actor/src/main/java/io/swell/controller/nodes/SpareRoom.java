@@ -3,6 +3,7 @@ package io.swell.controller.nodes;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.nodes.Layout.Missing;
 import io.swell.controller.nodes.Room.Shape;
+import io.swell.controller.nodes.StayReason.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpareRoom {
 
-    private static final String PURPOSE = "spare capacity";
+    private static final StayReason PURPOSE = new StayReason(Cause.FOR_SPARE);
 
     /** Of one pool, in nodes. */
     private static final class Tally {

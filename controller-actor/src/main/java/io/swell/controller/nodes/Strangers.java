@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks cluster members that match no machine in a provider's list: with a wrong {@code SWELL_NODE_ID}, of a pool that was renamed,
@@ -18,18 +20,18 @@ final class Strangers {
     /** A listing may lag behind the cluster for so long before that is worth a word. */
     private static final long LAG_MICROS = 30 * Times.SECOND;
 
-    /**
-     * @param why it matches no machine, as the rest of a sentence about it
-     * @param mayBeAny false for a member that is meant to be in no pool, unless a machine was ordered before it came
-     */
-    private record Stranger(HostState host, String why, boolean mayBeAny, long sinceMicros) {
+    enum Mismatch {
+        NO_POOL,
+        UNKNOWN_POOL,
+        UNLISTED,
+        SHARED_ID
+    }
 
-        boolean mayRunOnMachineFrom(long micros) {
-            return mayBeAny || sinceMicros >= micros;
-        }
+    record Stranger(HostState host, Mismatch mismatch, long sinceMicros) {
 
-        String words() {
-            return "the member " + host.process().address() + " " + why;
+        /** A member without a pool is meant to be in none, unless a machine was ordered before it came. */
+        private boolean mayRunOnMachineFrom(long micros) {
+            return host.kind() == Kind.OLDER || mismatch != Mismatch.NO_POOL || sinceMicros >= micros;
         }
     }
 
@@ -40,57 +42,36 @@ final class Strangers {
         strangers.forEach(stranger -> since.put(stranger.host().process(), stranger.sinceMicros()));
         strangers = new ArrayList<>();
         for (HostState host : hosts) {
-            String why = host.phase() == Phase.SEALED ? "" : whyUnmatched(host, pools);
-            if (!why.isEmpty()) {
-                boolean mayBeAny =
-                        host.kind() == Kind.OLDER || !host.node().pool().isEmpty();
-                strangers.add(new Stranger(host, why, mayBeAny, since.getOrDefault(host.process(), now)));
+            Mismatch mismatch = mismatch(host, pools.get(host.node().pool()));
+            if (mismatch != null && host.phase() != Phase.SEALED) {
+                strangers.add(new Stranger(host, mismatch, since.getOrDefault(host.process(), now)));
             }
         }
     }
 
-    private static String whyUnmatched(HostState host, Map<String, Pool> pools) {
-        String name = host.node().pool();
-        if (name.isEmpty()) {
-            return host.kind() == Kind.MAY_RUN_CONTROLLER ? "" : "names no pool";
+    private static @Nullable Mismatch mismatch(HostState host, @Nullable Pool pool) {
+        if (host.node().pool().isEmpty()) {
+            return host.kind() == Kind.MAY_RUN_CONTROLLER ? null : Mismatch.NO_POOL;
         }
-        Pool pool = pools.get(name);
         if (pool == null) {
-            return "names the pool " + Roster.shortened(name) + ", which is not configured";
+            return Mismatch.UNKNOWN_POOL;
         }
         if (!pool.isOwn() || pool.isMatched(host)) {
-            return "";
+            return null;
         }
-        return "has the id " + Roster.shortened(host.node().id())
-                + (pool.roster.find(host.node().id()) == null
-                        ? ", which the provider of " + name + " does not list"
-                        : ", as another member has");
+        return pool.roster.find(host.node().id()) == null ? Mismatch.UNLISTED : Mismatch.SHARED_ID;
     }
 
-    /** How many of them may run on a machine that was ordered, or last seen, at that time. */
-    int mayRunOnMachineFrom(long micros) {
-        return (int) strangers.stream()
-                .filter(stranger -> stranger.mayRunOnMachineFrom(micros))
-                .count();
+    /** Those that may run on a machine that was ordered, or last seen, at that time. */
+    Stream<Stranger> onMachineFrom(long micros) {
+        return strangers.stream().filter(stranger -> stranger.mayRunOnMachineFrom(micros));
     }
 
-    /** Names one of these; empty if there is none. */
-    String whoMayRunOnMachineFrom(long micros) {
-        return strangers.stream()
-                .filter(stranger -> stranger.mayRunOnMachineFrom(micros))
-                .findFirst()
-                .map(Stranger::words)
-                .orElse("");
-    }
-
-    /** Names one that has claimed to be in the pool for a while; empty if there is none. */
-    String whoClaims(String pool, long now) {
+    /** Those that have claimed to be in the pool for a while. */
+    Stream<Stranger> claiming(String pool, long now) {
         return strangers.stream()
                 .filter(stranger -> stranger.host().node().pool().equals(pool)
                         && stranger.host().reachable()
-                        && now - stranger.sinceMicros() >= LAG_MICROS)
-                .findFirst()
-                .map(Stranger::words)
-                .orElse("");
+                        && now - stranger.sinceMicros() >= LAG_MICROS);
     }
 }

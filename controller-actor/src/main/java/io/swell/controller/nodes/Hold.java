@@ -1,0 +1,9 @@
+package io.swell.controller.nodes;
+
+/** Why no pool removes a node to save cost now. */
+enum Hold {
+    CLUSTER_ENDS,
+    MEMBER_UNREPORTED,
+    NODE_UNREACHABLE,
+    LOAD_UNWATCHED
+}

@@ -1,0 +1,108 @@
+package io.swell.controller.nodes;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.Roster.Entry;
+import io.swell.controller.nodes.StayReason.Cause;
+import java.util.Optional;
+
+/** Puts the planner's reasons into words, for the status and for operators' commands. */
+final class ReasonText {
+
+    private ReasonText() {}
+
+    static String of(RetireReason reason) {
+        return switch (reason) {
+            case DRAINED, SICK, OUTDATED -> reason.code();
+            case ABOVE_MAX -> "above max-nodes";
+            case DEARER -> "dearer than an alternative";
+        };
+    }
+
+    static String of(StayReason reason) {
+        Object subject = reason.subject();
+        return switch (reason.cause()) {
+            case MAY_RUN_CONTROLLER -> "it may run the controller";
+            case UNLISTED -> "the provider does not list it";
+            case SHARED_ID -> "another member has the same id";
+            case MAY_BE_STRANGER -> "it may be a member that cannot be matched to a machine";
+            case MIN_NODES -> "min-nodes is " + subject;
+            case PROVIDERS_MINIMUM -> "the provider's minimum is " + subject;
+            case READS_BACKLOG -> "no process outside the pools reads the backlog of " + subject;
+            case LAST_WAY_IN -> "callers enter through this pool, and need a node to call";
+            case FOR_REPLICAS -> "needed for replicas of " + subject;
+            case FOR_ATTEMPTS -> "needed for further attempts to start replicas of " + subject;
+            case FOR_SPARE -> "needed for spare capacity";
+            case FOR_MINIMUM -> "needed for the pool's minimum";
+            case FOR_RELOCATION -> "needed for the replicas of a node that goes";
+            case FOR_EXCHANGE -> "needed for the replicas of a dearer node";
+            case REOPENED -> "needed for replicas that fit on no other node";
+            case MOVES_ARE_OFF -> "it has replicas, and move-replicas is false";
+            case UNSETTLED_REPLICAS -> "replicas of " + subject + " are being replaced, or fail to start";
+            case NO_RESOURCES -> subject + " declares no resources, so it is unknown where else it fits";
+            case NO_ROOM -> "a replica of " + subject + " fits on no other node";
+            case NO_ROOM_IN_ZONE ->
+                "a replica of " + subject + " fits on no other node that keeps it spread over zones";
+            case ONLY_SCARCE_ROOM ->
+                "a replica of " + subject + " fits only on nodes with resources that it does not need";
+            case NO_CPU -> "the other nodes lack the CPU that its replicas really use";
+            case AWAITS_TURN -> "waits for its turn";
+            case AWAITS_ROLLOUT -> "waits for " + subject;
+            case AWAITS_REPLACEMENT -> "waits for its replacement";
+            case NO_NEW_NODE -> "its replicas fit on no other node, and no node can be requested for them now";
+            case AT_MAXIMUM -> "its replacement needs one node more, but " + subject;
+            case AT_MAXIMUM_FOR_NOW -> "its replacement is requested when another node has gone; " + subject;
+        };
+    }
+
+    static String of(Hold hold) {
+        return switch (hold) {
+            case CLUSTER_ENDS -> "the cluster ends";
+            case MEMBER_UNREPORTED -> "a member has not reported its replicas";
+            case NODE_UNREACHABLE -> "the replicas of an unreachable node may need capacity";
+            case LOAD_UNWATCHED -> "the controller has not watched the load for a look-back period";
+        };
+    }
+
+    static String of(Strangers.Stranger stranger) {
+        String member = "the member " + stranger.host().process().address();
+        String pool = stranger.host().node().pool();
+        String id = Roster.shortened(stranger.host().node().id());
+        return switch (stranger.mismatch()) {
+            case NO_POOL -> member + " names no pool";
+            case UNKNOWN_POOL -> member + " names the pool " + Roster.shortened(pool) + ", which is not configured";
+            case UNLISTED -> member + " has the id " + id + ", which the provider of " + pool + " does not list";
+            case SHARED_ID -> member + " has the id " + id + ", as another member has";
+        };
+    }
+
+    /** For a sentence about a listed machine instead of a member. */
+    static String ofMachine(StayReason reason) {
+        return reason.cause() == Cause.SHARED_ID ? "two members have its id" : of(reason);
+    }
+
+    /** What the pool's roll waits for. */
+    static String ofRoll(Pool pool) {
+        Roll roll = pool.retirements.roll;
+        for (HostState host : pool.retirements.inTurn()) {
+            StayReason wait = requireNonNull(pool.retirements.of(host)).whyStays();
+            if (roll.isOutdated(host.node().id()) && host.phase() == Phase.OPEN && wait.cause() != Cause.AWAITS_TURN) {
+                return "node " + host.node().id() + ": " + of(wait);
+            }
+        }
+        if (pool.moving() > 0) {
+            return "replicas are being replaced";
+        }
+        boolean finishes = false;
+        for (Entry entry : pool.roster.entries()) {
+            Optional<StayReason> obstacle = Retirements.whyCannotRetire(entry);
+            if (roll.isOutdated(entry.id()) && obstacle.isPresent()) {
+                return "node " + entry.id() + " must be replaced manually: " + ofMachine(obstacle.get());
+            }
+            finishes |= roll.isOutdated(entry.id()) && !entry.isUnwanted() && entry.host() != null;
+        }
+        return finishes ? "requests and jobs finish on old nodes" : "";
+    }
+}
