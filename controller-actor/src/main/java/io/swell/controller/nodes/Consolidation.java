@@ -2,11 +2,11 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.nodes.Relocation.Proposal;
 import io.swell.controller.nodes.Relocation.Purpose;
+import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.StayReason.Cause;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,15 +21,12 @@ import java.util.Optional;
  */
 final class Consolidation {
 
-    /** A node that can go, and where its replicas would. */
-    record Surplus(HostState host, Map<DeploymentId, List<ProcessId>> destinations) {}
-
     private static final Comparator<Room> FIRST_TO_GO = Comparator.comparing(Room::serves)
             .thenComparingDouble(room -> -room.pricePerHour())
             .thenComparing(Room::member, Retirements.CHEAPEST_TO_EMPTY);
 
     private final Layout layout;
-    private final Map<Pool, List<Surplus>> surplus = new HashMap<>();
+    private final Map<Pool, List<Proposal>> surplus = new HashMap<>();
     private final Map<ProcessId, StayReason> reasons = new HashMap<>();
     /** Open nodes that stay so far, and on which some replica fits. */
     private final List<Room> destinations = new ArrayList<>();
@@ -48,7 +45,7 @@ final class Consolidation {
             }
         }
         for (Room room : layout.open.stream()
-                .filter(each -> each.pool != null && (each.mark == null || each.mark.isBinding()))
+                .filter(each -> each.pool != null && !each.has(Trait.ONLY_SAVES))
                 .sorted(FIRST_TO_GO)
                 .toList()) {
             Pool pool = requireNonNull(room.pool);
@@ -61,7 +58,7 @@ final class Consolidation {
     }
 
     /** In the order in which they should go. */
-    List<Surplus> surplus(Pool pool) {
+    List<Proposal> surplus(Pool pool) {
         return surplus.getOrDefault(pool, List.of());
     }
 
@@ -84,7 +81,7 @@ final class Consolidation {
                 + layout.open.stream().filter(room -> room.pool == pool).count()
                 + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
                 - surplus(pool).stream()
-                        .filter(node -> countsMoves || !node.host().serves())
+                        .filter(node -> countsMoves || !node.room().member().serves())
                         .count();
         return (int) staying
                 + growth.coming.size()
@@ -102,7 +99,7 @@ final class Consolidation {
 
     /** Returns why the node cannot be emptied; nothing if it was. */
     private Optional<StayReason> empty(Room from, Pool pool) {
-        if (!pool.config().moveReplicas() && from.member().serves()) {
+        if (!pool.mayEmpty(from.member())) {
             return Optional.of(new StayReason(Cause.MOVES_ARE_OFF));
         }
         Relocation relocation = new Relocation(layout, List.of(from), Purpose.SAVING);
@@ -110,8 +107,7 @@ final class Consolidation {
         if (obstacle.isEmpty()) {
             relocation.commit();
             destinations.remove(from);
-            surplus.computeIfAbsent(pool, first -> new ArrayList<>())
-                    .add(new Surplus(from.member(), relocation.destinations(from)));
+            surplus.computeIfAbsent(pool, first -> new ArrayList<>()).add(relocation.proposal(from));
         }
         return obstacle;
     }

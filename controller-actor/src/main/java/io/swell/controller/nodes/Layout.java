@@ -7,10 +7,12 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Room.Shapes;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -126,6 +128,7 @@ final class Layout {
     private final List<Room> closed = new ArrayList<>();
     private final Map<Pool, Growth> growths = new LinkedHashMap<>();
     private final List<Demand> misfits = new ArrayList<>();
+    private final Map<ProcessId, String> useless = new HashMap<>();
     private final long now;
     private @Nullable Spread spread;
 
@@ -142,7 +145,7 @@ final class Layout {
             if (host.reachable() && (pool == null || !pool.isGoing(host))) {
                 if (host.phase() == Phase.OPEN) {
                     open.add(room);
-                } else if (host.phase() == Phase.CLOSED && (room.mark == null || !room.mark.isBinding())) {
+                } else if (host.phase() == Phase.CLOSED && (room.mark == null || room.has(Trait.ONLY_SAVES))) {
                     closed.add(room);
                 }
             }
@@ -179,6 +182,11 @@ final class Layout {
                 .orElse(null);
     }
 
+    /** Of the pool's members; for null, of the hosts outside pools. */
+    Stream<Room> roomsOf(@Nullable Pool pool) {
+        return all.stream().filter(room -> room.pool == pool);
+    }
+
     Spread spread() {
         if (spread == null) {
             spread = new Spread(open);
@@ -193,6 +201,11 @@ final class Layout {
     /** Deployments with missing replicas that fit neither a present node nor a pool. */
     List<Demand> misfits() {
         return misfits;
+    }
+
+    /** Empty nodes that should make way for new ones, each with the evidence. */
+    Map<ProcessId, String> useless() {
+        return useless;
     }
 
     /** Places the missing replicas of all deployments, those that need scarce resources or much room first. */
@@ -296,7 +309,7 @@ final class Layout {
         grow(willing, missing);
         willing.forEach(pool -> fill(growth(pool).doubtful, missing));
         if (missing.count > 0 && !willing.isEmpty()) {
-            willing.forEach(pool -> giveUpUseless(pool, missing));
+            willing.forEach(pool -> findUseless(pool, missing));
             deny(cheapest(willing, missing).orElseThrow(), missing);
         }
         return missing.count == 0;
@@ -324,7 +337,7 @@ final class Layout {
     }
 
     /** At its maximum, a pool can only try a new node in place of an empty one. Half a start's time tells a fault from a hiccup. */
-    private void giveUpUseless(Pool pool, Missing missing) {
+    private void findUseless(Pool pool, Missing missing) {
         if (missing.purpose.cause() == Cause.FOR_REPLICAS
                 && pool.isAtMaximum()
                 && !pool.isShrinking()
@@ -332,8 +345,8 @@ final class Layout {
             open.stream()
                     .filter(room -> room.pool == pool && !room.serves() && room.rejects(missing.version))
                     .findFirst()
-                    .ifPresent(room -> pool.retirements.markUseless(
-                            room.member(),
+                    .ifPresent(room -> useless.put(
+                            room.member().process(),
                             "replicas of " + missing.purpose.subject() + " do not start here: "
                                     + Roster.shortened(room.member().whyRejects(missing.version))));
         }

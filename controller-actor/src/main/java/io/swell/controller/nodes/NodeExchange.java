@@ -3,7 +3,9 @@ package io.swell.controller.nodes;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.Held;
+import io.swell.controller.nodes.Relocation.Proposal;
 import io.swell.controller.nodes.Relocation.Purpose;
+import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
@@ -60,18 +62,19 @@ final class NodeExchange {
         return from;
     }
 
-    /** Takes the exchange under way a step further. */
-    void advance(Layout layout, Replacements replacements, boolean mayRemove, long now) {
+    /** Takes the exchange under way a step further, and proposes its old nodes once all new ones have joined. */
+    List<Proposal> advance(Layout layout, long now) {
         if (layout.reopened.stream()
-                .anyMatch(
-                        room -> room.isDearer() && !from.contains(room.member().process()))) {
+                .anyMatch(room -> room.has(Trait.ONLY_SAVES)
+                        && !from.contains(room.member().process()))) {
             fail(now);
         }
         if (from.isEmpty()) {
-            return;
+            return List.of();
         }
         List<Room> old = layout.open.stream()
-                .filter(room -> room.isDearer() && from.contains(room.member().process()))
+                .filter(room -> room.has(Trait.ONLY_SAVES)
+                        && from.contains(room.member().process()))
                 .toList();
         if (old.size() < from.size() || !old.stream().allMatch(NodeExchange::mayMove)) {
             fail(now);
@@ -80,8 +83,14 @@ final class NodeExchange {
         } else if (arrived.isEmpty()) {
             old.forEach(room -> requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_REPLACEMENT)));
         } else {
-            move(old, layout, replacements, mayRemove, now);
+            return move(old, layout, now);
         }
+        return List.of();
+    }
+
+    /** A proposed node has got its turn. */
+    void accepted(Room room) {
+        from.remove(room.member().process());
     }
 
     /** Finds or orders each new node. Returns false if one cannot be had. */
@@ -109,7 +118,7 @@ final class NodeExchange {
         return true;
     }
 
-    private void move(List<Room> old, Layout layout, Replacements replacements, boolean mayRemove, long now) {
+    private List<Proposal> move(List<Room> old, Layout layout, long now) {
         List<Room> destinations = new ArrayList<>();
         for (Room room : layout.open) {
             boolean isArrived = arrived.contains(room.member().process());
@@ -123,15 +132,11 @@ final class NodeExchange {
         Relocation together = new Relocation(layout, old, Purpose.SAVING);
         if (together.allOnto(destinations).isPresent()) {
             fail(now);
-            return;
+            return List.of();
         }
         together.commit();
-        for (Room room : old) {
-            requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_TURN));
-            if (mayRemove && replacements.offer(room, together)) {
-                from.remove(room.member().process());
-            }
-        }
+        old.forEach(room -> requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_TURN)));
+        return old.stream().map(together::proposal).toList();
     }
 
     /** The same offer would come again, so each failure doubles the pause. */
@@ -185,8 +190,7 @@ final class NodeExchange {
     }
 
     private static boolean mayMove(Room room) {
-        return requireNonNull(room.pool).config().moveReplicas()
-                || !room.member().serves();
+        return requireNonNull(room.pool).mayEmpty(room.member());
     }
 
     /**

@@ -7,7 +7,6 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.NodeSupply;
-import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.NodePoolConfig;
@@ -16,10 +15,8 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.hosts.HostNode;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * which room stays free?                               {@link SpareRoom}
  * which nodes can the others do without?               {@link Consolidation}
  * would other nodes be cheaper?                        {@link NodeExchange}
- * what follows for fleet, hosts and providers?         {@link Pool}, {@link ProviderLine}
+ * what follows for fleet, hosts and providers?         {@link Removals}, {@link ProviderLine}
  * </pre>
  *
  * The controller and the simulator use it through {@link NodeScaler}.
@@ -72,11 +69,10 @@ public final class NodePlanner implements NodeSupply {
         Set<Shape> shapes = layout.shapesInUse();
         pools.values().forEach(pool -> pool.ledger.count(pool, layout, shapes, now));
         Optional<Hold> hold = removalsHeld(fleet, hasWatched);
-        Replacements replacements = new Replacements(layout, pools.values(), now);
+        Removals removals = new Removals(layout, pools.values(), hold.isEmpty(), now);
         if (!isEnding) {
             layout.placeMissing(fleet.deployments());
-            replacements.findRoom();
-            exchange.advance(layout, replacements, hold.isEmpty(), now);
+            removals.retire(exchange);
             SpareRoom.place(layout, fleet.deployments(), pools.values(), now);
             keepMinimums(layout, unread, now);
         }
@@ -87,24 +83,8 @@ public final class NodePlanner implements NodeSupply {
         if (hold.isEmpty() && pools.values().stream().noneMatch(Pool::isRollingOut)) {
             exchange.search(layout, consolidation, pools.values(), now);
         }
-        Set<HostState> reopened =
-                layout.reopened.stream().map(room -> requireNonNull(room.host)).collect(Collectors.toSet());
-        List<NodeCommand> commands = new ArrayList<>();
-        layout.reopened.forEach(room ->
-                commands.add(new NodeCommand.Open(requireNonNull(room.host).process())));
-        if (fleet.allReported()) {
-            replacements.close(commands);
-        }
-        Map<Pool, List<Surplus>> waiting = new HashMap<>();
-        for (Pool pool : pools.values()) {
-            waiting.put(
-                    pool,
-                    pool.close(consolidation.surplus(pool), hold.isEmpty(), replacements.turns(pool), commands, now));
-            pool.seal(reopened, commands);
-            pool.call(layout.growth(pool), hold.isEmpty(), commands, now);
-        }
-        latest = new Plan(layout, consolidation, strangers, waiting, hold, longestDrain, now);
-        return commands;
+        latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
+        return removals.carryOut(consolidation, fleet.allReported());
     }
 
     private void observe(FleetSnapshot fleet, long now) {
@@ -114,7 +94,9 @@ public final class NodePlanner implements NodeSupply {
         strangers.observe(fleet.hosts(), pools, now);
         for (Pool pool : pools.values()) {
             pool.judge(strangers, fleet.allReported(), fleet.deployments(), now);
-            pool.retirements.observe(exchange.nodes());
+            pool.retirements.observe(
+                    exchange.nodes(),
+                    latest == null ? Map.of() : latest.layout().useless());
         }
     }
 

@@ -8,7 +8,6 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
-import io.swell.controller.nodes.Consolidation.Surplus;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.controller.nodes.Strangers.Stranger;
@@ -28,14 +27,13 @@ import java.util.stream.Stream;
 /**
  * The node planner's latest result, from which the status explains each node. It is put into words only when someone asks.
  *
- * @param waiting by pool, the surplus nodes that are not closed yet
  * @param hold why no node is removed now; empty if nodes are
  */
 record Plan(
         Layout layout,
         Consolidation consolidation,
         Strangers strangers,
-        Map<Pool, List<Surplus>> waiting,
+        Removals removals,
         Optional<Hold> hold,
         Optional<LongestDrain> longestDrain,
         long atMicros) {
@@ -234,10 +232,7 @@ record Plan(
         if (!pool.isOwn()) {
             return "not needed, but " + pool.managedBy() + " sizes the pool";
         }
-        int position = waiting.getOrDefault(pool, List.of()).stream()
-                .map(Surplus::host)
-                .toList()
-                .indexOf(host);
+        int position = removals.positionOf(host);
         if (position < 0) {
             return "not needed; it is being closed";
         }

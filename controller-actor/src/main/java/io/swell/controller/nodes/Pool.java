@@ -6,9 +6,6 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
-import io.swell.controller.nodes.Consolidation.Surplus;
-import io.swell.controller.nodes.Layout.Growth;
-import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.provider.NodeListing;
@@ -17,15 +14,15 @@ import io.swell.shared.config.ResourceAmounts;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 
-/** The planner's state of one pool between plans; it also turns a plan into commands for that pool. */
+/** The planner's state of one pool between plans. */
 final class Pool {
 
     /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */
@@ -417,82 +414,29 @@ final class Pool {
                 .count();
     }
 
-    /**
-     * Closes the surplus nodes that have waited for {@code keep-empty}, and returns those that still wait.
-     *
-     * @param turns how many may begin to move replicas
-     */
-    List<Surplus> close(List<Surplus> surplus, boolean mayRemove, int turns, List<NodeCommand> commands, long now) {
+    /** Begins {@code keep-empty} for each further node that the pool has too many. */
+    void countSurplus(int nodes, long now) {
         surplusSince
-                .subList(Math.min(surplus.size(), surplusSince.size()), surplusSince.size())
+                .subList(Math.min(nodes, surplusSince.size()), surplusSince.size())
                 .clear();
-        while (surplusSince.size() < surplus.size()) {
-            surplusSince.add(now);
-        }
-        if (!mayRemove || !mayClose()) {
-            return surplus;
-        }
-        int moving = 0;
-        int closed = 0;
-        for (Surplus node : surplus) {
-            boolean moves = !node.destinations().isEmpty();
-            if (now < closesMicros(0) || (moves && moving >= turns)) {
-                break;
-            }
-            commands.add(new NodeCommand.Close(node.host().process(), node.destinations(), false));
-            surplusSince.remove(0);
-            moving += moves ? 1 : 0;
-            closed++;
-        }
-        return surplus.subList(closed, surplus.size());
+        surplusSince.addAll(Collections.nCopies(nodes - surplusSince.size(), now));
     }
 
-    /**
-     * Seals closed nodes that are empty, and closes those that end anyway, such as one that joined after it was given up.
-     *
-     * @param reopened are left alone
-     */
-    void seal(Set<HostState> reopened, List<NodeCommand> commands) {
-        if (line.isSuspended()) {
-            return;
-        }
-        for (HostState host : hosts) {
-            Mark mark = retirements.of(host);
-            if (host.phase() == Phase.OPEN && isGoing(host)) {
-                commands.add(new NodeCommand.Close(host.process(), Map.of(), false));
-            } else if (host.phase() == Phase.CLOSED
-                    && mark != null
-                    && mark.reason == RetireReason.ABOVE_MAX
-                    && !mark.hasTurn()) {
-                mark.stays(
-                        new StayReason(
-                                Cause
-                                        .AWAITS_REPLACEMENT)); // it was closed for another reason, which let its
-                                                               // replicas wait for room
-                commands.add(new NodeCommand.Close(host.process(), Map.of(), true));
-            } else if (host.phase() == Phase.SEALED && host.reachable()) {
-                commands.add(new NodeCommand.Seal(host.process(), isRollingOut()));
-            } else if (host.phase() == Phase.CLOSED
-                    && host.replicas().isEmpty()
-                    && !reopened.contains(host)
-                    && !isRollingOut()) {
-                if (isGoing(host) || (isOwn() && isMatched(host))) {
-                    roster.dismiss(host.node().id());
-                    commands.add(new NodeCommand.Seal(host.process(), false));
-                } else {
-                    commands.add(new NodeCommand.Open(host.process())); // nothing would remove it
-                }
-            }
-        }
+    void surplusClosed() {
+        surplusSince.remove(0);
     }
 
-    /** Orders what the plan has added, takes back what is stuck and no longer needed, and removes what is sealed. */
-    void call(Growth planned, boolean mayRemove, List<NodeCommand> commands, long now) {
-        if (planned.unneededOrders() == 0 || !mayRemove || isRollingOut()) {
+    /** Whether {@code move-replicas} allows it. */
+    boolean mayEmpty(HostState host) {
+        return config.moveReplicas() || !host.serves();
+    }
+
+    /** Takes back stuck orders, once so many coming and doubtful nodes have not been needed for {@code keep-empty}. */
+    void withdraw(int coming, int doubtful, boolean mayRemove, long now) {
+        if (coming + doubtful == 0 || !mayRemove || isRollingOut()) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
-            roster.withdrawStuck(Growth.unneeded(planned.coming), Growth.unneeded(planned.doubtful));
+            roster.withdrawStuck(coming, doubtful);
         }
-        line.next(planned.added.size(), isOwn(), now).ifPresent(commands::add);
     }
 }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Relocation {
 
+    /** A node that could be closed, with the member that takes each of its replicas, by deployment. */
+    record Proposal(Room room, Map<DeploymentId, List<ProcessId>> destinations) {}
+
     /** Why the replicas move. */
     enum Purpose {
         /** To pay less. That is not worth a deployment's spread over zones, a crowded processor, or a place on a GPU node. */
@@ -257,8 +260,7 @@ final class Relocation {
         return moves.stream().anyMatch(move -> move.to().host == null);
     }
 
-    /** By deployment, the member that takes each replica of that node. */
-    Map<DeploymentId, List<ProcessId>> destinations(Room from) {
+    Proposal proposal(Room from) {
         Map<DeploymentId, List<ProcessId>> destinations = new HashMap<>();
         for (Move move : moves) {
             DeploymentId deployment = move.mover().deployment();
@@ -268,6 +270,6 @@ final class Relocation {
                         .add(move.to().host.process());
             }
         }
-        return destinations;
+        return new Proposal(from, destinations);
     }
 }

@@ -2,10 +2,10 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.fleet.FleetSnapshot.Doubt;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which nodes of one pool must go although their capacity is needed, and why. {@link Replacements} carries that out, in the
+ * Determines which nodes of one pool must go although their capacity is needed, and why. {@code Removals} carries that out, in the
  * same steps for every reason.
  */
 final class Retirements {
@@ -58,11 +58,6 @@ final class Retirements {
             Cause cause = whyStays.cause();
             return cause == Cause.NO_NEW_NODE || cause == Cause.AT_MAXIMUM || cause == Cause.AT_MAXIMUM_FOR_NOW;
         }
-
-        /** A saving is given up when the node's room is needed; the other reasons hold. */
-        boolean isBinding() {
-            return reason != RetireReason.DEARER;
-        }
     }
 
     /** Of nodes that have the same reason to go: empty ones, those with the fewest requests at risk, those with the fewest replicas. */
@@ -79,9 +74,6 @@ final class Retirements {
     /** Closed nodes whose reason no longer holds. */
     private final Set<ProcessId> released = new HashSet<>();
 
-    /** Found by the last plan, each with its cause. */
-    private final Map<ProcessId, String> useless = new HashMap<>();
-
     private Map<ProcessId, Mark> marks = new HashMap<>();
 
     Retirements(Pool pool, Roll roll) {
@@ -93,15 +85,16 @@ final class Retirements {
      * Finds the reasons anew.
      *
      * @param dearer nodes of all pools that are being exchanged for cheaper ones
+     * @param useless empty nodes that the last plan could not use and that leave no place for another, each with the evidence
      */
-    void observe(Set<ProcessId> dearer) {
+    void observe(Set<ProcessId> dearer, Map<ProcessId, String> useless) {
         Map<ProcessId, Mark> before = marks;
         marks = new HashMap<>();
         released.clear();
         Set<ProcessId> aboveMax = aboveMax(before);
         for (HostState host : pool.hosts()) {
             Mark earlier = before.get(host.process());
-            Mark mark = canRetire(host) ? find(host, aboveMax, dearer) : null;
+            Mark mark = canRetire(host) ? find(host, aboveMax, dearer, useless) : null;
             if (earlier != null && (mark == null ? outlastsItsCause(earlier, host) : mark.reason == earlier.reason)) {
                 mark = earlier;
             }
@@ -111,42 +104,50 @@ final class Retirements {
                 released.add(host.process());
             }
         }
-        useless.clear();
     }
 
     private boolean canRetire(HostState host) {
         return host.kind() == Kind.PLAIN && pool.isOwn() && pool.isMatched(host);
     }
 
-    private @Nullable Mark find(HostState host, Set<ProcessId> aboveMax, Set<ProcessId> dearer) {
-        if (drained.contains(host.node().id())) {
-            return new Mark(RetireReason.DRAINED, "");
-        }
-        if (aboveMax.contains(host.process())) {
-            return new Mark(RetireReason.ABOVE_MAX, "");
-        }
-        String whyUseless = useless.get(host.process());
-        if (whyUseless != null && !host.serves()) {
-            return new Mark(RetireReason.SICK, whyUseless);
-        }
-        for (Doubt doubt : host.doubts().values()) {
-            if (doubt.isNodesFault() && (pool.config().moveReplicas() || !host.serves())) {
-                return new Mark(
-                        RetireReason.SICK,
-                        "replicas of " + doubt.deployment() + " fail only here: " + Roster.shortened(doubt.cause()));
+    private @Nullable Mark find(
+            HostState host, Set<ProcessId> aboveMax, Set<ProcessId> dearer, Map<ProcessId, String> useless) {
+        for (RetireReason reason : RetireReason.values()) {
+            Optional<String> evidence =
+                    switch (reason) {
+                        case DRAINED -> appliesIf(drained.contains(host.node().id()));
+                        case ABOVE_MAX -> appliesIf(aboveMax.contains(host.process()));
+                        case SICK -> sickness(host, useless.get(host.process()));
+                        case OUTDATED ->
+                            appliesIf(roll.isRunning()
+                                    && roll.isOutdated(host.node().id()));
+                        case DEARER -> appliesIf(dearer.contains(host.process()));
+                    };
+            if (evidence.isPresent()) {
+                return new Mark(reason, evidence.get());
             }
         }
-        if (roll.isRunning() && roll.isOutdated(host.node().id())) {
-            return new Mark(RetireReason.OUTDATED, "");
-        }
-        return dearer.contains(host.process()) ? new Mark(RetireReason.DEARER, "") : null;
+        return null;
     }
 
-    /** Nothing starts on a closed node, so nothing fails there, and its exchange is over. */
+    /** For a reason that needs no evidence. */
+    private static Optional<String> appliesIf(boolean condition) {
+        return condition ? Optional.of("") : Optional.empty();
+    }
+
+    private Optional<String> sickness(HostState host, @Nullable String whyUseless) {
+        if (whyUseless != null && !host.serves()) {
+            return Optional.of(whyUseless);
+        }
+        return host.doubts().values().stream()
+                .filter(doubt -> doubt.isNodesFault() && pool.mayEmpty(host))
+                .findFirst()
+                .map(doubt ->
+                        "replicas of " + doubt.deployment() + " fail only here: " + Roster.shortened(doubt.cause()));
+    }
+
     private boolean outlastsItsCause(Mark mark, HostState host) {
-        return pool.isGoing(host)
-                || (host.phase() != Phase.OPEN
-                        && (mark.reason == RetireReason.SICK || mark.reason == RetireReason.DEARER));
+        return pool.isGoing(host) || (host.phase() != Phase.OPEN && mark.reason.has(Trait.OUTLASTS_CAUSE));
     }
 
     /** Nodes that go anyway come first, so that no more go than must. */
@@ -165,11 +166,6 @@ final class Retirements {
                 .limit(Math.max(0, staying.size() - pool.config().maxNodes()))
                 .map(HostState::process)
                 .toList());
-    }
-
-    /** An empty node is of no use to the replicas that wait, and {@code max-nodes} allows none beside it. */
-    void markUseless(HostState host, String why) {
-        useless.put(host.process(), why);
     }
 
     /** Returns why the node cannot be drained; empty if it is. */
@@ -222,10 +218,6 @@ final class Retirements {
 
     boolean isReleased(HostState host) {
         return released.contains(host.process());
-    }
-
-    boolean isEmpty() {
-        return marks.isEmpty();
     }
 
     /** The marked nodes, in the order in which they get their turns. A node keeps its turn, so that no replacement is ordered in vain. */

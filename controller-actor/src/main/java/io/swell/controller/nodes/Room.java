@@ -7,6 +7,7 @@ import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.HostRank;
 import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.controller.fleet.Packing;
+import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.ResourceAmounts;
@@ -168,8 +169,9 @@ final class Room {
         return pool == null ? 0 : pool.config().pricePerHour();
     }
 
-    boolean isDearer() {
-        return mark != null && mark.reason == RetireReason.DEARER;
+    /** Whether the node is to be retired for a reason with that trait. */
+    boolean has(Trait trait) {
+        return mark != null && mark.reason.has(trait);
     }
 
     /** Whether it lacks the class of that version, or its replicas are failing here. */
