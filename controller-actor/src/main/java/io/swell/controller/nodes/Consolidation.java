@@ -52,8 +52,7 @@ final class Consolidation {
             pool.whyKeeps(room.member(), left.getOrDefault(pool, 0))
                     .or(room::neededFor)
                     .or(() -> empty(room, pool))
-                    .ifPresentOrElse(
-                            why -> reasons.put(room.member().process(), why), () -> left.merge(pool, -1, Integer::sum));
+                    .ifPresentOrElse(why -> reasons.put(room.process(), why), () -> left.merge(pool, -1, Integer::sum));
         }
     }
 
@@ -78,7 +77,7 @@ final class Consolidation {
         long staying = pool.hosts().stream()
                         .filter(host -> !host.reachable() && host.serves())
                         .count()
-                + layout.open.stream().filter(room -> room.pool == pool).count()
+                + layout.openRoomsOf(pool).count()
                 + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
                 - surplus(pool).stream()
                         .filter(node -> countsMoves || !node.room().member().serves())

@@ -11,6 +11,7 @@ import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Room.Shapes;
 import io.swell.controller.nodes.StayReason.Cause;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
@@ -177,7 +178,7 @@ final class Layout {
     @Nullable
     Room openRoomOf(HostState host) {
         return open.stream()
-                .filter(room -> room.member().process().equals(host.process()))
+                .filter(room -> room.process().equals(host.process()))
                 .findFirst()
                 .orElse(null);
     }
@@ -185,6 +186,19 @@ final class Layout {
     /** Of the pool's members; for null, of the hosts outside pools. */
     Stream<Room> roomsOf(@Nullable Pool pool) {
         return all.stream().filter(room -> room.pool == pool);
+    }
+
+    Stream<Room> openRoomsOf(@Nullable Pool pool) {
+        return open.stream().filter(room -> room.pool == pool);
+    }
+
+    Set<Pool> pools() {
+        return growths.keySet();
+    }
+
+    /** Whether the pool needs nodes that it may not order. */
+    boolean isShort(Pool pool) {
+        return !growth(pool).denied.isEmpty();
     }
 
     Spread spread() {
@@ -342,11 +356,11 @@ final class Layout {
                 && pool.isAtMaximum()
                 && !pool.isShrinking()
                 && pool.rejections.lastedMicros(missing.version, now) >= pool.startTimes.usualMicros() / 2) {
-            open.stream()
-                    .filter(room -> room.pool == pool && !room.serves() && room.rejects(missing.version))
+            openRoomsOf(pool)
+                    .filter(room -> !room.serves() && room.rejects(missing.version))
                     .findFirst()
                     .ifPresent(room -> useless.put(
-                            room.member().process(),
+                            room.process(),
                             "replicas of " + missing.purpose.subject() + " do not start here: "
                                     + Roster.shortened(room.member().whyRejects(missing.version))));
         }
@@ -371,8 +385,7 @@ final class Layout {
     /** Reopens closed nodes and orders new ones until the pool has this many, even if no replica needs them. */
     void keepAtLeast(Pool pool, int nodes) {
         Growth growth = growth(pool);
-        int lacking =
-                nodes - (int) open.stream().filter(room -> room.pool == pool).count();
+        int lacking = nodes - (int) openRoomsOf(pool).count();
         for (Room room : List.copyOf(closed)) {
             if (lacking > 0 && room.pool == pool) {
                 reopen(room);
@@ -412,6 +425,11 @@ final class Layout {
             }
         }
         return fitting;
+    }
+
+    boolean mayGrowFor(ResourceAmounts need, String version) {
+        return poolsFor(shapes.of(need), version).stream()
+                .anyMatch(pool -> pool.mayGrow(now) && !pauses(pool, version));
     }
 
     /** By the price for each of these replicas that one node takes; at equal prices, the node that they fill best. */

@@ -55,8 +55,7 @@ public record NodeDemand(int present, int wanted) {
         Layout layout = new Layout(new FleetSnapshot(hosts, fleet.deployments(), true), pools, now);
         layout.placeMissing(fleet.deployments());
         Consolidation consolidation = new Consolidation(layout);
-        boolean isShort = pools.values().stream()
-                .anyMatch(pool -> !layout.growth(pool).denied.isEmpty());
+        boolean isShort = pools.values().stream().anyMatch(layout::isShort);
         return pools.values().stream()
                 .mapToInt(pool -> consolidation.nodesWanted(pool, !isShort))
                 .sum();

@@ -9,7 +9,6 @@ import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,17 +63,14 @@ final class NodeExchange {
 
     /** Takes the exchange under way a step further, and proposes its old nodes once all new ones have joined. */
     List<Proposal> advance(Layout layout, long now) {
-        if (layout.reopened.stream()
-                .anyMatch(room -> room.has(Trait.ONLY_SAVES)
-                        && !from.contains(room.member().process()))) {
+        if (layout.reopened.stream().anyMatch(room -> room.has(Trait.ONLY_SAVES) && !from.contains(room.process()))) {
             fail(now);
         }
         if (from.isEmpty()) {
             return List.of();
         }
         List<Room> old = layout.open.stream()
-                .filter(room -> room.has(Trait.ONLY_SAVES)
-                        && from.contains(room.member().process()))
+                .filter(room -> room.has(Trait.ONLY_SAVES) && from.contains(room.process()))
                 .toList();
         if (old.size() < from.size() || !old.stream().allMatch(NodeExchange::mayMove)) {
             fail(now);
@@ -90,7 +86,7 @@ final class NodeExchange {
 
     /** A proposed node has got its turn. */
     void accepted(Room room) {
-        from.remove(room.member().process());
+        from.remove(room.process());
     }
 
     /** Finds or orders each new node. Returns false if one cannot be had. */
@@ -99,8 +95,7 @@ final class NodeExchange {
         for (Pool pool : to) {
             Layout.Growth growth = layout.growth(pool);
             Room room = Stream.concat(
-                            layout.open.stream().filter(each -> each.pool == pool && each.mark == null),
-                            growth.coming.stream())
+                            layout.openRoomsOf(pool).filter(each -> each.mark == null), growth.coming.stream())
                     .filter(each -> (each.host == null || !each.host.serves()) && !rooms.contains(each))
                     .findFirst()
                     .orElse(null);
@@ -113,7 +108,7 @@ final class NodeExchange {
         }
         rooms.forEach(room -> room.keepFor(new StayReason(Cause.FOR_EXCHANGE)));
         if (rooms.size() == to.size() && rooms.stream().allMatch(room -> room.host != null)) {
-            rooms.forEach(room -> arrived.add(room.member().process()));
+            rooms.forEach(room -> arrived.add(room.process()));
         }
         return true;
     }
@@ -121,7 +116,7 @@ final class NodeExchange {
     private List<Proposal> move(List<Room> old, Layout layout, long now) {
         List<Room> destinations = new ArrayList<>();
         for (Room room : layout.open) {
-            boolean isArrived = arrived.contains(room.member().process());
+            boolean isArrived = arrived.contains(room.process());
             if (isArrived) {
                 room.arrivedForExchange();
             }
@@ -148,8 +143,8 @@ final class NodeExchange {
     }
 
     /** Looks for a saving among the nodes that stay, and begins the best exchange that has waited long enough. */
-    void search(Layout layout, Consolidation consolidation, Collection<Pool> pools, long now) {
-        boolean hasChoice = pools.size() > 1 || layout.open.stream().anyMatch(Room::hasFailures);
+    void search(Layout layout, Consolidation consolidation, long now) {
+        boolean hasChoice = layout.pools().size() > 1 || layout.open.stream().anyMatch(Room::hasFailures);
         if (now < searchMicros || !from.isEmpty() || !hasChoice || consolidation.moves()) {
             return;
         }
@@ -157,12 +152,11 @@ final class NodeExchange {
         List<Room> staying = layout.open.stream()
                 .filter(room -> room.mark == null
                         && (room.pool == null
-                                || consolidation
-                                        .whyStays(room.member().process())
-                                        .isPresent()))
+                                || consolidation.whyStays(room.process()).isPresent()))
                 .toList();
-        List<Pool> sellers =
-                pools.stream().filter(pool -> isReliable(pool, layout, now)).toList();
+        List<Pool> sellers = layout.pools().stream()
+                .filter(pool -> isReliable(pool, layout, now))
+                .toList();
         Map<ProcessId, Long> since = new HashMap<>();
         Offer best = null;
         for (List<Room> group : groups(staying, layout)) {
@@ -170,7 +164,7 @@ final class NodeExchange {
             if (offer != null) {
                 long latest = Long.MIN_VALUE;
                 for (Room room : group) {
-                    ProcessId process = room.member().process();
+                    ProcessId process = room.process();
                     latest = Math.max(latest, since.computeIfAbsent(process, id -> dearerSince.getOrDefault(id, now)));
                 }
                 boolean isRipe = now - latest >= offer.waitMicros();
@@ -179,7 +173,7 @@ final class NodeExchange {
         }
         dearerSince = since;
         if (best != null) {
-            best.from().forEach(room -> from.add(room.member().process()));
+            best.from().forEach(room -> from.add(room.process()));
             to = best.to();
             arrived.clear();
         }

@@ -1,13 +1,12 @@
 package io.swell.controller.nodes;
 
-import static java.util.Objects.requireNonNull;
-
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.Roster.Entry;
 import io.swell.shared.protocol.NodesStatus.Bill;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,8 +45,8 @@ final class NodeLedger {
         }
     }
 
-    final PoolHistory history = new PoolHistory();
-
+    private final Pool pool;
+    private final PoolHistory history = new PoolHistory();
     private final Uses total = new Uses();
     private Uses present = new Uses();
     private long countedMicros = Long.MIN_VALUE;
@@ -61,8 +60,12 @@ final class NodeLedger {
     /** How long the load needed 0, 1, 2 and more nodes. */
     private final List<Double> secondsByNeed = new ArrayList<>();
 
+    NodeLedger(Pool pool) {
+        this.pool = pool;
+    }
+
     /** Books the time since the last call as the nodes were then, and notes how they are now. To be called before room is planned. */
-    void count(Pool pool, Layout layout, Collection<Shape> shapes, long now) {
+    void count(Layout layout, Collection<Shape> shapes, long now) {
         if (countedMicros != Long.MIN_VALUE) {
             double passed = (double) (now - countedMicros) / Times.SECOND;
             total.add(present, passed);
@@ -85,16 +88,12 @@ final class NodeLedger {
                 countAbsent(entry);
             }
         }
-        for (Room room : layout.all) {
-            if (room.pool == pool && isPaid(pool, requireNonNull(room.host))) {
-                countMember(room, layout, shapes);
-            }
-        }
+        layout.roomsOf(pool).filter(room -> isPaid(room.member())).forEach(room -> countMember(room, layout, shapes));
         peak = Math.max(peak, nodes);
     }
 
     /** The cluster keeps a member for some seconds after its process has ended. */
-    private static boolean isPaid(Pool pool, HostState host) {
+    private boolean isPaid(HostState host) {
         Entry entry = pool.roster.find(host.node().id());
         return entry == null ? host.reachable() && host.phase() != Phase.SEALED : host.equals(entry.host());
     }
@@ -112,7 +111,7 @@ final class NodeLedger {
 
     /** Replicas that are limited by different resources may add up to more than the node; they then share it. */
     private void countMember(Room room, Layout layout, Collection<Shape> shapes) {
-        HostState host = requireNonNull(room.host);
+        HostState host = room.member();
         nodes++;
         double taken = 0;
         for (Held replica : host.replicas()) {
@@ -150,8 +149,12 @@ final class NodeLedger {
         secondsByNeed.set(whole, secondsByNeed.get(whole) + forSeconds);
     }
 
-    List<Double> secondsByNeed() {
-        return List.copyOf(secondsByNeed);
+    Timeline timeline() {
+        return history.timeline();
+    }
+
+    PoolMemory memory() {
+        return new PoolMemory(pool.config().name(), pool.startTimes.all(), usage(), List.copyOf(secondsByNeed));
     }
 
     /** The fewest nodes that were enough while all but a hundredth of the load came. */
@@ -188,7 +191,8 @@ final class NodeLedger {
         peak = Math.max(peak, earlier.peakNodes());
     }
 
-    Usage usage(double presentPrice) {
+    Usage usage() {
+        double presentPrice = pool.config().pricePerHour();
         List<Map.Entry<String, Double>> largestFirst = total.deployments.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .toList();

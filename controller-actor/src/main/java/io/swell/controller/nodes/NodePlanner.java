@@ -3,12 +3,10 @@ package io.swell.controller.nodes;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot;
-import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.NodeSupply;
 import io.swell.controller.nodes.Room.Shape;
-import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -16,7 +14,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.hosts.HostNode;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodePlanner implements NodeSupply {
 
     private final Map<String, Pool> pools = new TreeMap<>();
+    private final Map<Pool, NodeLedger> ledgers = new LinkedHashMap<>();
     private final Strangers strangers = new Strangers();
     private final NodeExchange exchange = new NodeExchange();
 
@@ -55,6 +54,7 @@ public final class NodePlanner implements NodeSupply {
 
     public NodePlanner(List<NodePoolConfig> configs) {
         configs.forEach(config -> pools.put(config.name(), new Pool(config)));
+        pools.values().forEach(pool -> ledgers.put(pool, new NodeLedger(pool)));
     }
 
     /**
@@ -67,21 +67,21 @@ public final class NodePlanner implements NodeSupply {
         observe(fleet, now);
         Layout layout = new Layout(fleet, pools, now);
         Set<Shape> shapes = layout.shapesInUse();
-        pools.values().forEach(pool -> pool.ledger.count(pool, layout, shapes, now));
+        ledgers.values().forEach(ledger -> ledger.count(layout, shapes, now));
         Optional<Hold> hold = removalsHeld(fleet, hasWatched);
-        Removals removals = new Removals(layout, pools.values(), hold.isEmpty(), now);
+        Removals removals = new Removals(layout, hold.isEmpty(), now);
         if (!isEnding) {
             layout.placeMissing(fleet.deployments());
             removals.retire(exchange);
-            SpareRoom.place(layout, fleet.deployments(), pools.values(), now);
-            keepMinimums(layout, unread, now);
+            SpareRoom.place(layout, fleet.deployments(), now);
+            SpareRoom.keepMinimums(layout, unread, now);
         }
         if (!layout.misfits().isEmpty()) {
             pools.values().forEach(pool -> pool.doubtSize(now));
         }
         Consolidation consolidation = new Consolidation(layout);
         if (hold.isEmpty() && pools.values().stream().noneMatch(Pool::isRollingOut)) {
-            exchange.search(layout, consolidation, pools.values(), now);
+            exchange.search(layout, consolidation, now);
         }
         latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
         return removals.carryOut(consolidation, fleet.allReported());
@@ -93,47 +93,11 @@ public final class NodePlanner implements NodeSupply {
         pools.forEach((name, pool) -> pool.observe(byPool.getOrDefault(name, List.of()), now));
         strangers.observe(fleet.hosts(), pools, now);
         for (Pool pool : pools.values()) {
-            pool.judge(strangers, fleet.allReported(), fleet.deployments(), now);
+            pool.judge(since -> strangers.onMachineFrom(since).count(), fleet.allReported(), fleet.deployments(), now);
             pool.retirements.observe(
                     exchange.nodes(),
                     latest == null ? Map.of() : latest.layout().useless());
         }
-    }
-
-    private void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
-        pools.values().forEach(pool -> pool.keepOneFor(Optional.empty()));
-        for (DeploymentId worker : unread) {
-            Demand demand = layout.demands.get(worker);
-            if (demand != null) {
-                readerFor(demand, layout, now)
-                        .ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.READS_BACKLOG, worker))));
-            }
-        }
-        lastWayIn(layout).ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.LAST_WAY_IN))));
-        pools.values().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes()));
-    }
-
-    /** The pool that must keep a node, since without one no call could arrive that would wake it. */
-    private Optional<Pool> lastWayIn(Layout layout) {
-        if (layout.open.stream()
-                .anyMatch(room -> room.pool == null && room.member().node().servesCallers())) {
-            return Optional.empty();
-        }
-        return pools.values().stream()
-                .filter(pool -> pool.servesCallers() && pool.mostNodes() > 0)
-                .min(Comparator.comparing((Pool pool) -> pool.fewestNodes() == 0)
-                        .thenComparing(pool -> pool.hosts().isEmpty())
-                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
-    }
-
-    /** The cheapest pool that has a node for the worker, or else can get one. */
-    private static Optional<Pool> readerFor(Demand worker, Layout layout, long now) {
-        return layout.poolsFor(layout.shapes.of(worker.declared()), worker.version()).stream()
-                .filter(pool -> pool.mostNodes() > 0)
-                .min(Comparator.comparing((Pool pool) -> layout.open.stream().noneMatch(room -> room.pool == pool))
-                        .thenComparing(pool -> pool.coming() == 0)
-                        .thenComparing(pool -> pool.headroom(now) == 0 || pool.hasRunOut(now))
-                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
     }
 
     private Optional<Hold> removalsHeld(FleetSnapshot fleet, boolean hasWatched) {
@@ -167,7 +131,7 @@ public final class NodePlanner implements NodeSupply {
      * @param why for the status; empty to go on
      */
     public void suspend(String why, long now) {
-        pools.values().forEach(pool -> pool.line.suspend(why, now));
+        pools.values().forEach(pool -> pool.line.suspend(why.isEmpty() ? Optional.empty() : Optional.of(why), now));
     }
 
     /** Changes the settings of a pool that exists. A new version rolls it; new resources roll the nodes that offer others. */
@@ -246,9 +210,7 @@ public final class NodePlanner implements NodeSupply {
 
     /** The rolls and drains that the next controller must continue. */
     public List<PoolOrders> orders() {
-        return pools.values().stream()
-                .map(pool -> pool.retirements.roll.orders(pool.config().name(), pool.retirements.drained))
-                .toList();
+        return pools.values().stream().map(pool -> pool.retirements.orders()).toList();
     }
 
     /** To be called before the first plan. Pools that are no longer configured are forgotten. */
@@ -256,8 +218,7 @@ public final class NodePlanner implements NodeSupply {
         for (PoolOrders orders : earlier) {
             Pool pool = pools.get(orders.pool());
             if (pool != null) {
-                pool.retirements.roll.restore(orders);
-                pool.retirements.drained.addAll(orders.drained());
+                pool.retirements.restore(orders);
             }
         }
     }
@@ -299,9 +260,7 @@ public final class NodePlanner implements NodeSupply {
         if (isEnding || plan == null) {
             return !isEnding && fits(need);
         }
-        return plan.layout().poolsFor(plan.layout().shapes.of(need), version).stream()
-                .anyMatch(
-                        pool -> pool.mayGrow(plan.atMicros()) && !plan.layout().pauses(pool, version));
+        return plan.layout().mayGrowFor(need, version);
     }
 
     /** How long such a replica waits if a node must be added for it; 0 if no pool fits. */
@@ -315,7 +274,7 @@ public final class NodePlanner implements NodeSupply {
 
     /** As of the latest plan; empty before the first. */
     public Optional<NodesStatus> status() {
-        return Optional.ofNullable(latest).map(plan -> plan.status(pools.values()));
+        return Optional.ofNullable(latest).map(plan -> plan.status(ledgers));
     }
 
     /** By pool, what keeps it from its size, as of the latest plan; a node that is merely late does not count. */
@@ -328,19 +287,16 @@ public final class NodePlanner implements NodeSupply {
 
     /** For so long the load needed these nodes, by pool. */
     void loadNeeded(Map<String, Double> nodes, double seconds) {
-        pools.forEach((name, pool) ->
-                pool.ledger.needed(Math.max(pool.config().minNodes(), nodes.getOrDefault(name, 0.0)), seconds));
+        ledgers.forEach((pool, ledger) -> ledger.needed(
+                Math.max(
+                        pool.config().minNodes(),
+                        nodes.getOrDefault(pool.config().name(), 0.0)),
+                seconds));
     }
 
     /** What the next controller should continue from. */
     public List<PoolMemory> memory() {
-        return pools.values().stream()
-                .map(pool -> new PoolMemory(
-                        pool.config().name(),
-                        pool.startTimes.all(),
-                        pool.ledger.usage(pool.config().pricePerHour()),
-                        pool.ledger.secondsByNeed()))
-                .toList();
+        return ledgers.values().stream().map(NodeLedger::memory).toList();
     }
 
     /** Continues from an earlier controller. Pools that are no longer configured are forgotten. */
@@ -349,7 +305,7 @@ public final class NodePlanner implements NodeSupply {
             Pool pool = pools.get(memory.pool());
             if (pool != null) {
                 memory.startMicros().forEach(pool.startTimes::add);
-                pool.ledger.add(memory);
+                requireNonNull(ledgers.get(pool)).add(memory);
             }
         }
     }

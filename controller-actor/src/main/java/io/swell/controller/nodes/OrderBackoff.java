@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import java.util.Optional;
+
 /**
  * Slows down a pool's launches after a node has failed to start: one node at a time, with growing pauses. If the provider only had no
  * node, trying costs nothing: there is no pause, but other pools come first for a while.
@@ -12,7 +14,7 @@ final class OrderBackoff {
     private static final long LONGEST_PAUSE_MICROS = 15 * Times.MINUTE;
 
     private int failures;
-    private String cause = "";
+    private Optional<String> cause = Optional.empty();
     private long untilMicros = Long.MIN_VALUE;
     private int shortages;
     private long ranOutMicros = Long.MIN_VALUE;
@@ -45,7 +47,7 @@ final class OrderBackoff {
     void failed(String why, long now) {
         if (!isPaused(now)) {
             failures++;
-            cause = why;
+            cause = Optional.of(why);
             untilMicros = now + Times.pause(failures, FIRST_PAUSE_MICROS, LONGEST_PAUSE_MICROS);
         }
     }
@@ -53,13 +55,13 @@ final class OrderBackoff {
     /** A failure that another attempt will hardly mend. */
     void halt(String why, long now) {
         failures++;
-        cause = why;
+        cause = Optional.of(why);
         untilMicros = now + LONGEST_PAUSE_MICROS;
     }
 
     /** A node has joined. Its failures still count, until it has {@link #proved} itself. */
     void joined() {
-        cause = "";
+        cause = Optional.empty();
         untilMicros = Long.MIN_VALUE;
         runOutUntilMicros = Long.MIN_VALUE;
     }
@@ -75,17 +77,13 @@ final class OrderBackoff {
 
     /** Whether the last attempt failed, and not so long ago that the cause may well be gone. */
     boolean isCautious(long now) {
-        return !cause.isEmpty() && now < untilMicros + Times.HOUR;
+        return cause.isPresent() && now < untilMicros + Times.HOUR;
     }
 
     /** Empty unless it is cautious. */
     String trouble(long now) {
-        if (!isCautious(now)) {
-            return "";
-        }
-        return cause
-                + (isPaused(now)
-                        ? "; next attempt in " + Times.words(untilMicros - now)
-                        : "; requesting one node at a time");
+        String next =
+                isPaused(now) ? "next attempt in " + Times.words(untilMicros - now) : "requesting one node at a time";
+        return isCautious(now) ? cause.orElseThrow() + "; " + next : "";
     }
 }

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -46,15 +47,14 @@ record Plan(
     /** Kubernetes first waits for a readiness probe, which takes 30 s to fail by default. */
     private static final long USUAL_REMOVAL_MICROS = 2 * Times.MINUTE;
 
-    NodesStatus status(Collection<Pool> pools) {
+    NodesStatus status(Map<Pool, NodeLedger> ledgers) {
+        Set<Pool> pools = ledgers.keySet();
         int most = MOST_NODES / (pools.size() + 1);
         return new NodesStatus(
-                pools.stream().map(pool -> status(pool, most)).toList(),
-                layout.all.stream()
-                        .filter(room -> room.pool == null)
-                        .limit(most)
-                        .map(this::outside)
+                pools.stream()
+                        .map(pool -> status(pool, requireNonNull(ledgers.get(pool)), most))
                         .toList(),
+                layout.roomsOf(null).limit(most).map(this::outside).toList(),
                 layout.misfits().stream()
                         .limit(MOST_NAMED)
                         .map(demand -> misfit(demand, pools))
@@ -62,14 +62,12 @@ record Plan(
     }
 
     private int wanted(Pool pool) {
-        return consolidation.nodesWanted(
-                pool, pool.isOwn() || layout.growth(pool).denied.isEmpty());
+        return consolidation.nodesWanted(pool, pool.isOwn() || !layout.isShort(pool));
     }
 
-    private PoolStatus status(Pool pool, int mostNodes) {
+    private PoolStatus status(Pool pool, NodeLedger ledger, int mostNodes) {
         NodePoolConfig config = pool.config();
-        Stream<NodeStatus> members =
-                layout.all.stream().filter(room -> room.pool == pool).map(room -> member(room, pool));
+        Stream<NodeStatus> members = layout.roomsOf(pool).map(room -> member(room, pool));
         Stream<NodeStatus> absent = pool.roster.entries().stream()
                 .filter(entry -> entry.host() == null)
                 .map(this::absent);
@@ -78,7 +76,7 @@ record Plan(
                 config.provider(),
                 config.minNodes(),
                 config.maxNodes(),
-                pool.ledger.nodes(),
+                ledger.nodes(),
                 wanted(pool),
                 pool.spare(),
                 pool.startTimes.usualMicros() / 1_000,
@@ -88,8 +86,8 @@ record Plan(
                         .sorted(Comparator.comparing(NodeStatus::id))
                         .limit(mostNodes)
                         .toList(),
-                pool.ledger.usage(config.pricePerHour()),
-                pool.ledger.history.timeline());
+                ledger.usage(),
+                ledger.timeline());
     }
 
     /** @param withLate whether to name nodes that are merely late */
@@ -103,7 +101,7 @@ record Plan(
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
-        if (pool.isOwn() && !layout.growth(pool).denied.isEmpty() && wanted(pool) > pool.mostNodes()) {
+        if (pool.isOwn() && layout.isShort(pool) && wanted(pool) > pool.mostNodes()) {
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
@@ -115,11 +113,9 @@ record Plan(
                 .listing()
                 .flatMap(NodeListing::gracePeriod)
                 .ifPresent(grace -> longestDrain.ifPresent(drain -> troubles.add(drain.problem(grace))));
-        if (!pool.retirements.roll.whyStopped().isEmpty()) {
-            troubles.add("the roll has stopped: " + pool.retirements.roll.whyStopped());
-        }
-        layout.open.stream()
-                .filter(room -> room.pool == pool && room.mark != null && room.mark.isBlocked() && !pool.isShrinking())
+        pool.retirements.roll.whyStopped().ifPresent(why -> troubles.add("the roll has stopped: " + why));
+        layout.openRoomsOf(pool)
+                .filter(room -> room.mark != null && room.mark.isBlocked() && !pool.isShrinking())
                 .limit(1)
                 .forEach(room -> troubles.add("node " + room.member().node().id() + " is " + whyRetires(room, pool)));
         troubles.removeIf(String::isEmpty);
@@ -179,14 +175,14 @@ record Plan(
     }
 
     private NodeStatus outside(Room room) {
-        HostState host = requireNonNull(room.host);
+        HostState host = room.member();
         String pool = host.node().pool();
         String why = pool.isEmpty() ? "it is in no pool" : "its pool " + pool + " is not configured";
         return describe(room, host.kind() == Kind.OLDER ? "it has version 0.2" : why);
     }
 
     private NodeStatus member(Room room, Pool pool) {
-        HostState host = requireNonNull(room.host);
+        HostState host = room.member();
         if (!host.reachable()) {
             return describe(room, "waits for the cluster to reach or remove it");
         }
@@ -247,7 +243,7 @@ record Plan(
     }
 
     private NodeStatus describe(Room room, String why) {
-        HostState host = requireNonNull(room.host);
+        HostState host = room.member();
         String state =
                 switch (host.phase()) {
                     case OPEN -> "open";

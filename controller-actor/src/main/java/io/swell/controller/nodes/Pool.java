@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /** The planner's state of one pool between plans. */
 final class Pool {
@@ -40,7 +41,6 @@ final class Pool {
     final Retirements retirements;
     final OrderBackoff backoff = new OrderBackoff();
     final Rejections rejections = new Rejections();
-    final NodeLedger ledger = new NodeLedger();
 
     private final DemandGrowth growth = new DemandGrowth();
     /** Since when the pool has had one node too many, two, and so on. Which node that is may change meanwhile. */
@@ -204,7 +204,7 @@ final class Pool {
     }
 
     /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
-    void judge(Strangers strangers, boolean allReported, List<Demand> demands, long now) {
+    void judge(LongUnaryOperator strangers, boolean allReported, List<Demand> demands, long now) {
         roster.spare(strangers, allReported, now);
         if (!isOwn()) {
             retirements.roll.cancel(config); // the other autoscaler replaces the nodes
@@ -261,7 +261,7 @@ final class Pool {
     /** Whether the node is ending or marked for removal, so that plans must not count on it. */
     boolean isGoing(HostState host) {
         Entry entry = roster.find(host.node().id());
-        return entry != null && (entry.isUnwanted() || entry.isEnding());
+        return entry != null && entry.isGoing();
     }
 
     /** Whether the member is known to be one certain machine of the provider's list. */

@@ -51,7 +51,7 @@ final class ProviderLine {
     private @Nullable Call underWay;
     private @Nullable NodeListing listing;
     /** Why the provider is not called; empty if it is. */
-    private String suspendedFor = "";
+    private Optional<String> suspendedFor = Optional.empty();
 
     private long pollMicros;
     private long listings;
@@ -76,8 +76,8 @@ final class ProviderLine {
         return isSuspended() ? Optional.empty() : Optional.ofNullable(listing);
     }
 
-    /** See {@link NodePlanner#suspend}. */
-    void suspend(String why, long now) {
+    /** @param why the provider must not be called; empty to go on */
+    void suspend(Optional<String> why, long now) {
         if (isSuspended() && why.isEmpty()) {
             listing = null;
             roster.restartTimeouts(now);
@@ -86,7 +86,7 @@ final class ProviderLine {
     }
 
     boolean isSuspended() {
-        return !suspendedFor.isEmpty();
+        return suspendedFor.isPresent();
     }
 
     void pollEvery(long micros) {
@@ -237,7 +237,7 @@ final class ProviderLine {
 
     List<String> troubles() {
         if (isSuspended()) {
-            return List.of(suspendedFor);
+            return suspendedFor.stream().toList();
         }
         List<String> troubles = new ArrayList<>();
         failing.forEach((method, failure) -> troubles.add(

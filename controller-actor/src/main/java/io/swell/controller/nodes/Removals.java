@@ -11,7 +11,6 @@ import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import java.util.Map;
 final class Removals {
 
     private final Layout layout;
-    private final Collection<Pool> pools;
     private final boolean maySave;
     private final long now;
     private final Map<Pool, Integer> turnsTaken = new HashMap<>();
@@ -33,16 +31,15 @@ final class Removals {
     private final List<NodeCommand> commands = new ArrayList<>();
 
     /** @param maySave whether nodes may go that are only dearer or not needed */
-    Removals(Layout layout, Collection<Pool> pools, boolean maySave, long now) {
+    Removals(Layout layout, boolean maySave, long now) {
         this.layout = layout;
-        this.pools = pools;
         this.maySave = maySave;
         this.now = now;
     }
 
     /** Takes capacity for the retiring nodes whose turn it is. To be called before spare capacity and minimums are planned. */
     void retire(NodeExchange exchange) {
-        for (Pool pool : pools) {
+        for (Pool pool : layout.pools()) {
             for (HostState host : pool.retirements.inTurn()) {
                 Room room = layout.openRoomOf(host);
                 if (room != null && !room.has(Trait.ONLY_SAVES)) {
@@ -69,7 +66,7 @@ final class Removals {
         if (!hasTurn(pool) && (room.member().serves() || room.has(Trait.PROVES_NEW_NODES))) {
             return new StayReason(Cause.AWAITS_TURN);
         }
-        Relocation relocation = new Replacements(layout, pools, now).relocate(room, pool);
+        Relocation relocation = new Replacements(layout, now).relocate(room, pool);
         if (!relocation.isDone() && !room.has(Trait.EVICTS)) {
             relocation.undo();
             return relocation.obstacle().orElseGet(() -> Replacements.whyNoNode(pool));
@@ -89,13 +86,12 @@ final class Removals {
 
     /** Turns the finished plan into commands. One call to each provider removes its sealed nodes and orders its new ones. */
     List<NodeCommand> carryOut(Consolidation consolidation, boolean allReported) {
-        layout.reopened.forEach(
-                room -> commands.add(new NodeCommand.Open(room.member().process())));
+        layout.reopened.forEach(room -> commands.add(new NodeCommand.Open(room.process())));
         replaced.stream()
                 .filter(node -> allReported && mayClose(node.room()))
                 .forEach(node ->
                         close(node.room(), node.destinations(), node.room().has(Trait.EVICTS)));
-        for (Pool pool : pools) {
+        for (Pool pool : layout.pools()) {
             closeSurplus(pool, consolidation.surplus(pool));
             if (!pool.line.isSuspended()) {
                 layout.roomsOf(pool).forEach(room -> finish(room, pool));
@@ -128,7 +124,7 @@ final class Removals {
                 pool.surplusClosed();
                 turnsTaken.merge(pool, moves ? 1 : 0, Integer::sum);
             } else {
-                positions.put(node.room().member().process(), waiting++);
+                positions.put(node.room().process(), waiting++);
             }
         }
     }
@@ -161,6 +157,6 @@ final class Removals {
     }
 
     private void close(Room room, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts) {
-        commands.add(new NodeCommand.Close(room.member().process(), destinations, evicts));
+        commands.add(new NodeCommand.Close(room.process(), destinations, evicts));
     }
 }

@@ -3,12 +3,11 @@ package io.swell.controller.nodes;
 import io.swell.controller.nodes.Relocation.Purpose;
 import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.StayReason.Cause;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Finds capacity for the replicas of a node that must go, on new nodes if the others have none. */
-record Replacements(Layout layout, Collection<Pool> pools, long now) {
+record Replacements(Layout layout, long now) {
 
     /**
      * A roll uses new nodes of its own pool, and waits for them even if they are overdue: other nodes would hide that the new ones do not
@@ -26,9 +25,10 @@ record Replacements(Layout layout, Collection<Pool> pools, long now) {
             }
         } else {
             relocation.onto(open(other -> other.mark == null));
-            pools.forEach(each -> relocation.onto(layout.growth(each).expected()));
-            relocation.buy(pools.stream().filter(each -> !each.hasRunOut(now)).toList());
-            relocation.buy(pools);
+            layout.pools().forEach(each -> relocation.onto(layout.growth(each).expected()));
+            relocation.buy(
+                    layout.pools().stream().filter(each -> !each.hasRunOut(now)).toList());
+            relocation.buy(layout.pools());
             relocation.onto(layout.open);
         }
         return relocation;

@@ -181,7 +181,7 @@ final class Retirements {
 
     Optional<String> cancelDrain(String id) {
         Entry entry = pool.roster.find(id);
-        if (entry != null && (entry.isUnwanted() || entry.isEnding())) {
+        if (entry != null && entry.isGoing()) {
             return Optional.of("node " + id + " is being removed already");
         }
         return drained.remove(id) ? Optional.empty() : Optional.of("node " + Roster.shortened(id) + " is not drained");
@@ -196,6 +196,15 @@ final class Retirements {
             return Optional.of(new StayReason(Cause.SHARED_ID));
         }
         return host.kind() == Kind.PLAIN ? Optional.empty() : Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
+    }
+
+    PoolOrders orders() {
+        return roll.orders(pool.config().name(), drained);
+    }
+
+    void restore(PoolOrders orders) {
+        roll.restore(orders);
+        drained.addAll(orders.drained());
     }
 
     Optional<RetireReason> reasonOf(String id) {

@@ -28,7 +28,7 @@ final class Roll {
     private Map<String, Double> resources;
     private boolean isDue;
     private int rolled;
-    private String stopped = "";
+    private Optional<String> stopped = Optional.empty();
 
     Roll(NodePoolConfig config) {
         this.version = config.version();
@@ -38,7 +38,7 @@ final class Roll {
     /** Orders a roll of all nodes in the next listing. */
     void order() {
         isDue = true;
-        stopped = "";
+        stopped = Optional.empty();
     }
 
     void cancel(NodePoolConfig config) {
@@ -46,7 +46,7 @@ final class Roll {
         resources = config.resources().amounts();
         isDue = false;
         outdated.clear();
-        stopped = "";
+        stopped = Optional.empty();
     }
 
     /**
@@ -69,7 +69,7 @@ final class Roll {
         resources = declared;
         isDue = false;
         rolled = outdated.size();
-        stopped = "";
+        stopped = Optional.empty();
         ranBefore.clear();
     }
 
@@ -83,13 +83,13 @@ final class Roll {
     /** Forgets the nodes that are gone, or that no roll can remove. */
     void retain(Predicate<String> isLeft) {
         outdated.removeIf(isLeft.negate());
-        stopped = outdated.isEmpty() ? "" : stopped;
+        stopped = outdated.isEmpty() ? Optional.empty() : stopped;
     }
 
     /** A new node or its replicas did not come up. The outdated nodes then stay, until the next roll. */
     void stop(String why) {
         if (isRunning()) {
-            stopped = why;
+            stopped = Optional.of(why);
         }
     }
 
@@ -132,8 +132,7 @@ final class Roll {
         return outdated.contains(node);
     }
 
-    /** Empty unless it has stopped. */
-    String whyStopped() {
+    Optional<String> whyStopped() {
         return stopped;
     }
 
@@ -143,12 +142,11 @@ final class Roll {
         }
         return outdated.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RollProgress(
-                        rolled, outdated.size(), !isRunning(), isRunning() ? waitsFor.get() : stopped));
+                : Optional.of(new RollProgress(rolled, outdated.size(), !isRunning(), stopped.orElseGet(waitsFor)));
     }
 
     PoolOrders orders(String pool, Set<String> drained) {
-        return new PoolOrders(pool, version, resources, isDue, outdated, rolled, stopped, drained);
+        return new PoolOrders(pool, version, resources, isDue, outdated, rolled, stopped.orElse(""), drained);
     }
 
     void restore(PoolOrders orders) {
@@ -157,6 +155,6 @@ final class Roll {
         isDue = orders.rollIsDue();
         outdated.addAll(orders.outdated());
         rolled = orders.rolled();
-        stopped = orders.stopped();
+        stopped = Optional.of(orders.stopped()).filter(why -> !why.isEmpty());
     }
 }

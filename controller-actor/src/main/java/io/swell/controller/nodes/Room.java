@@ -11,6 +11,7 @@ import io.swell.controller.nodes.RetireReason.Trait;
 import io.swell.controller.nodes.Retirements.Mark;
 import io.swell.controller.nodes.StayReason.Cause;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -163,6 +164,10 @@ final class Room {
     /** Only for a node that has joined. */
     HostState member() {
         return requireNonNull(host);
+    }
+
+    ProcessId process() {
+        return member().process();
     }
 
     double pricePerHour() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * In any stage a node may be <i>ending</i>, by the provider's word, or <i>unwanted</i>, by Swell's. Without a process in the cluster it may
- * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@link Strangers}. A <i>surge</i> node
+ * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@code Strangers}. A <i>surge</i> node
  * belongs to the platform's own rollout: it fills no order, is not counted on, and is never given up.
  */
 final class Roster {
@@ -45,8 +46,25 @@ final class Roster {
         LOST,
         /** Its process was told to end. */
         LEFT,
-        /** Presumably one of the {@link Strangers}. */
+        /** Presumably one of the {@code Strangers}. */
         ANONYMOUS
+    }
+
+    /** Who ordered a node. */
+    private enum Origin {
+        /** It ran before this controller did. */
+        INHERITED,
+        FOREIGN,
+        /** This controller; its loss would be a failed start. */
+        OWN_ON_TRIAL,
+        OWN
+    }
+
+    /** A node that is unwanted or sealed is never wanted again, since the provider may have begun to end it. */
+    private enum Verdict {
+        WANTED,
+        UNWANTED,
+        SEALED
     }
 
     /** @param node empty if the order never got one */
@@ -55,17 +73,14 @@ final class Roster {
     /** A node that the provider lists. */
     static final class Entry {
 
-        private final boolean isOwn;
+        private Origin origin;
+        private Verdict verdict = Verdict.WANTED;
         private NodeListing.Node listed;
         private Stage stage = Stage.ORDERED;
         private long sinceMicros;
         private long runsSinceMicros;
-        private boolean ranBeforeThisController;
         private String lastProblem = "";
-        private boolean isUnwanted;
-        private boolean hasProved;
         private boolean isOverdue;
-        private boolean wasSealed;
         /** Whether two members claim it. */
         private boolean isShared;
         /** Whether a member that has not reported, or a stranger, may run on it. */
@@ -80,7 +95,15 @@ final class Roster {
         private Entry(NodeListing.Node listed, Order order) {
             this.listed = listed;
             this.sinceMicros = order.micros();
-            this.isOwn = order.isOwn();
+            this.origin = order.isOwn() ? Origin.OWN_ON_TRIAL : Origin.FOREIGN;
+        }
+
+        private boolean isOwn() {
+            return origin == Origin.OWN_ON_TRIAL || origin == Origin.OWN;
+        }
+
+        private void dismiss() {
+            verdict = isUnwanted() ? verdict : Verdict.UNWANTED;
         }
 
         String id() {
@@ -108,9 +131,9 @@ final class Roster {
             return shortened(listed.problem());
         }
 
-        /** Whether its removal is decided. That is final, since the provider may have begun. */
+        /** Whether its removal is decided. */
         boolean isUnwanted() {
-            return isUnwanted;
+            return verdict != Verdict.WANTED;
         }
 
         /** Its process in the cluster; null for none. */
@@ -119,8 +142,13 @@ final class Roster {
             return host;
         }
 
+        /** Whether it is ending or unwanted, so that plans must not count on it. */
+        boolean isGoing() {
+            return isEnding() || isUnwanted();
+        }
+
         boolean isComing() {
-            return (stage == Stage.ORDERED || stage == Stage.LOST) && !isEnding() && !isUnwanted && !isSurge();
+            return (stage == Stage.ORDERED || stage == Stage.LOST) && !isGoing() && !isSurge();
         }
 
         boolean isSurge() {
@@ -145,7 +173,7 @@ final class Roster {
 
         /** Whether the provider may end it now: no replica can be on it, and no call runs through it. */
         boolean isToRemove() {
-            return isUnwanted
+            return isUnwanted()
                     && !isEnding()
                     && (host == null ? !isSpared : host.phase() == Phase.SEALED && !carriesCalls());
         }
@@ -201,7 +229,7 @@ final class Roster {
         for (Entry entry : List.copyOf(entries.values())) {
             NodeListing.Node node = present.get(entry.id());
             if (entry.isComing() && entry.stage == Stage.ORDERED && (node == null || node.state() == State.ENDING)) {
-                orders.reopen(new Order(entry.sinceMicros, entry.isOwn));
+                orders.reopen(new Order(entry.sinceMicros, entry.isOwn()));
                 vanished = entry;
             }
             if (node == null) {
@@ -230,7 +258,7 @@ final class Roster {
         if (entry == null) {
             boolean fillsOrder = node.state() != State.ENDING && !node.isSurge();
             entry = new Entry(node, fillsOrder ? orders.fill(now) : new Order(now, false));
-            entry.ranBeforeThisController = !wasListed && entry.runs();
+            entry.origin = !wasListed && entry.runs() ? Origin.INHERITED : entry.origin;
             entry.runsSinceMicros = now;
             entries.put(node.id(), entry);
         }
@@ -257,7 +285,7 @@ final class Roster {
             HostState host = byId.remove(entry.id());
             if (host != null && (entry.host == null || !entry.host.process().equals(host.process()))) {
                 joined(entry, now);
-                if (entry.isOwn) {
+                if (entry.isOwn()) {
                     joined.add(host);
                 }
             }
@@ -274,7 +302,7 @@ final class Roster {
     }
 
     private void joined(Entry entry, long now) {
-        if (entry.stage == Stage.ORDERED && entry.isOwn) {
+        if (entry.stage == Stage.ORDERED && entry.isOwn()) {
             startTimes.add(now - entry.sinceMicros);
             joinTimes.add(now - entry.runsSinceMicros);
         }
@@ -287,16 +315,20 @@ final class Roster {
 
     private void advance(Entry entry, long now) {
         HostState host = entry.host;
-        entry.wasSealed = host == null ? entry.wasSealed : host.phase() == Phase.SEALED;
-        entry.isUnwanted |= entry.wasSealed;
+        if (host != null && host.phase() == Phase.SEALED) {
+            entry.verdict = Verdict.SEALED;
+        } else if (host != null && entry.isUnwanted()) {
+            entry.verdict = Verdict.UNWANTED; // it may have a new process
+        }
         entry.toRemoveMicros = entry.isToRemove() ? Math.min(entry.toRemoveMicros, now) : Long.MAX_VALUE;
         if (entry.stage != Stage.JOINED) {
             return;
         }
         if (host == null) {
             lost(entry, now);
-        } else if (entry.isOwn && !entry.hasProved && (entry.isUnwanted || now - entry.sinceMicros >= STABLE_MICROS)) {
-            entry.hasProved = true;
+        } else if (entry.origin == Origin.OWN_ON_TRIAL
+                && (entry.isUnwanted() || now - entry.sinceMicros >= STABLE_MICROS)) {
+            entry.origin = Origin.OWN;
             backoff.proved();
         }
         if (host == null || host.phase() == Phase.LEAVING) {
@@ -306,7 +338,7 @@ final class Roster {
     }
 
     private void lost(Entry entry, long now) {
-        if (entry.stage == Stage.JOINED && entry.isOwn && !entry.hasProved && !entry.isUnwanted && !entry.isEnding()) {
+        if (entry.stage == Stage.JOINED && entry.origin == Origin.OWN_ON_TRIAL && !entry.isGoing()) {
             failed(
                     entry.id(),
                     "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined",
@@ -337,23 +369,22 @@ final class Roster {
      * Finds the running nodes that may be strangers. As many as there are strangers are presumed to be, and so is one that would
      * otherwise be given up.
      *
+     * @param strangers how many may run on a machine that was ordered, or last seen, at a time
      * @param allReported false while a member has not reported, which may run on any of them
      */
-    void spare(Strangers strangers, boolean allReported, long now) {
+    void spare(LongUnaryOperator strangers, boolean allReported, long now) {
         int presumed = presumed();
         for (Entry entry : entries.values()) {
-            boolean isAbsent = entry.host == null && !entry.isEnding() && !entry.wasSealed;
-            long candidates = isAbsent && entry.runs()
-                    ? strangers.onMachineFrom(entry.sinceMicros).count()
-                    : 0;
+            boolean isAbsent = entry.host == null && !entry.isEnding() && entry.verdict != Verdict.SEALED;
+            long candidates = isAbsent && entry.runs() ? strangers.applyAsLong(entry.sinceMicros) : 0;
             entry.isSpared = candidates > 0 || (isAbsent && entry.runs() && !allReported);
             long age = now - entry.sinceMicros;
             if (entry.stage == Stage.ANONYMOUS && candidates == 0) {
                 boolean hadJoined = now - entry.presumedMicros >= STABLE_MICROS;
                 entry.stage = hadJoined ? Stage.LEFT : Stage.ORDERED;
                 entry.sinceMicros = hadJoined ? now : entry.sinceMicros;
-            } else if (entry.stage == Stage.ORDERED && candidates > 0 && !entry.isUnwanted) {
-                boolean shouldHaveJoined = entry.ranBeforeThisController || age >= startTimes.overdueMicros();
+            } else if (entry.stage == Stage.ORDERED && candidates > 0 && !entry.isUnwanted()) {
+                boolean shouldHaveJoined = entry.origin == Origin.INHERITED || age >= startTimes.overdueMicros();
                 if (presumed < (shouldHaveJoined ? candidates : unlisted) || age >= timeoutMicros) {
                     entry.stage = Stage.ANONYMOUS;
                     entry.presumedMicros = now;
@@ -381,11 +412,7 @@ final class Roster {
      */
     void judge(String problem, long now) {
         for (Entry entry : entries.values()) {
-            if (entry.host == null
-                    && !entry.isEnding()
-                    && !entry.isUnwanted
-                    && !entry.isSurge()
-                    && entry.stage != Stage.ANONYMOUS) {
+            if (entry.host == null && !entry.isGoing() && !entry.isSurge() && entry.stage != Stage.ANONYMOUS) {
                 judge(entry, now);
             }
         }
@@ -411,7 +438,7 @@ final class Roster {
             }
         }
         if (!entry.isSpared && (age >= timeoutMicros || (entry.isOverdue && entry.stage == Stage.LOST))) {
-            entry.isUnwanted = true;
+            entry.dismiss();
             if (entry.stage == Stage.ORDERED) {
                 failed(entry.id(), "node " + entry.id() + " did not join within start-timeout" + why, now);
             }
@@ -443,7 +470,7 @@ final class Roster {
                         entry.isComing() && !entry.runs() && !entry.problem().isEmpty())
                 .filter(which)
                 .limit(most)
-                .forEach(entry -> entry.isUnwanted = true);
+                .forEach(Entry::dismiss);
     }
 
     /** Cancels the orders without a node that would take the pool above that size. */
@@ -455,7 +482,7 @@ final class Roster {
     void dismiss(String id) {
         Entry entry = entries.get(id);
         if (entry != null) {
-            entry.isUnwanted = true;
+            entry.dismiss();
         }
     }
 

@@ -4,6 +4,9 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.nodes.Layout.Missing;
 import io.swell.controller.nodes.Room.Shape;
 import io.swell.controller.nodes.StayReason.Cause;
+import io.swell.shared.id.DeploymentId;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps spare capacity in each pool for rising load. Keeps room free in each pool, as replicas on paper of the size that the pool
+ * Plans the capacity that no replica needs yet: each pool's minimum, and spare capacity for rising load.
+ * Spare capacity is planned as replicas on paper of the size that the pool
  * holds most of: free fragments in which none fits are no reserve. Replicas that run although they are not needed are a reserve
  * already. {@code spare = auto} follows only the deployments whose policy has no reserve of its own.
  */
@@ -32,9 +36,9 @@ final class SpareRoom {
 
     private SpareRoom() {}
 
-    static void place(Layout layout, List<Demand> deployments, Iterable<Pool> pools, long now) {
+    static void place(Layout layout, List<Demand> deployments, long now) {
         Map<Pool, Tally> tallies = tally(layout, deployments);
-        for (Pool pool : pools) {
+        for (Pool pool : layout.pools()) {
             Tally tally = tallies.getOrDefault(pool, new Tally());
             double nodes = pool.spareFor(tally.withoutReserve, now) - tally.surplus;
             Demand like = tally.largest;
@@ -75,5 +79,41 @@ final class SpareRoom {
             }
         }
         return tallies;
+    }
+
+    /** @param unread workers whose backlog only a node of a pool can read */
+    static void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
+        layout.pools().forEach(pool -> pool.keepOneFor(Optional.empty()));
+        for (DeploymentId worker : unread) {
+            Demand demand = layout.demands.get(worker);
+            if (demand != null) {
+                readerFor(demand, layout, now)
+                        .ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.READS_BACKLOG, worker))));
+            }
+        }
+        lastWayIn(layout).ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.LAST_WAY_IN))));
+        layout.pools().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes()));
+    }
+
+    /** The pool that must keep a node, since without one no call could arrive that would wake it. */
+    private static Optional<Pool> lastWayIn(Layout layout) {
+        if (layout.openRoomsOf(null).anyMatch(room -> room.member().node().servesCallers())) {
+            return Optional.empty();
+        }
+        return layout.pools().stream()
+                .filter(pool -> pool.servesCallers() && pool.mostNodes() > 0)
+                .min(Comparator.comparing((Pool pool) -> pool.fewestNodes() == 0)
+                        .thenComparing(pool -> pool.hosts().isEmpty())
+                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
+    }
+
+    /** The cheapest pool that has a node for the worker, or else can get one. */
+    private static Optional<Pool> readerFor(Demand worker, Layout layout, long now) {
+        return layout.poolsFor(layout.shapes.of(worker.declared()), worker.version()).stream()
+                .filter(pool -> pool.mostNodes() > 0)
+                .min(Comparator.comparing((Pool pool) -> layout.open.stream().noneMatch(room -> room.pool == pool))
+                        .thenComparing(pool -> pool.coming() == 0)
+                        .thenComparing(pool -> pool.headroom(now) == 0 || pool.hasRunOut(now))
+                        .thenComparingDouble(pool -> pool.config().pricePerHour()));
     }
 }
