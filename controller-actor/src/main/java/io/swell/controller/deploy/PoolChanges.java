@@ -5,7 +5,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.swell.controller.ControllerState;
 import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.nodes.NodePlanner;
-import io.swell.controller.nodes.PoolOrders;
+import io.swell.controller.nodes.machines.PoolOrders;
 import io.swell.controller.saved.SavedPool;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.shared.config.InvalidConfiguration;

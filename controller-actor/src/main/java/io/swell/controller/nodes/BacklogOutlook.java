@@ -2,6 +2,8 @@ package io.swell.controller.nodes;
 
 import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.nodes.accounting.ServiceTime;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import java.util.Arrays;

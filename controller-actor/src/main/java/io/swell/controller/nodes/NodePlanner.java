@@ -6,7 +6,22 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.NodeSupply;
-import io.swell.controller.nodes.Room.Shape;
+import io.swell.controller.nodes.accounting.NodeLedger;
+import io.swell.controller.nodes.accounting.PoolMemory;
+import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.PoolOrders;
+import io.swell.controller.nodes.machines.ProviderAnswer;
+import io.swell.controller.nodes.machines.RetireReason;
+import io.swell.controller.nodes.machines.RollProgress;
+import io.swell.controller.nodes.machines.Roster;
+import io.swell.controller.nodes.machines.Strangers;
+import io.swell.controller.nodes.planning.Consolidation;
+import io.swell.controller.nodes.planning.Layout;
+import io.swell.controller.nodes.planning.NodeExchange;
+import io.swell.controller.nodes.planning.Removals;
+import io.swell.controller.nodes.planning.Room.Shape;
+import io.swell.controller.nodes.planning.SpareRoom;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -30,13 +45,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * which nodes exist, and which are on their way?       {@link Roster}, {@link Strangers}
- * which must go, though their room is needed?          {@link Retirements}
+ * which must go, though their room is needed?          {@code Retirements}
  * where do missing replicas go?                        {@link Layout}
- * where do the replicas of those nodes go?             {@link Replacements}, {@link Relocation}
+ * where do the replicas of those nodes go?             {@code Replacements}, {@code Relocation}
  * which room stays free?                               {@link SpareRoom}
  * which nodes can the others do without?               {@link Consolidation}
  * would other nodes be cheaper?                        {@link NodeExchange}
- * what follows for fleet, hosts and providers?         {@link Removals}, {@link ProviderLine}
+ * what follows for fleet, hosts and providers?         {@link Removals}, {@code ProviderLine}
  * </pre>
  *
  * The controller and the simulator use it through {@link NodeScaler}.

@@ -6,6 +6,8 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.nodes.accounting.OfferedConcurrency;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;

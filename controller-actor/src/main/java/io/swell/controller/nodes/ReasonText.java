@@ -4,8 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
-import io.swell.controller.nodes.Roster.Entry;
-import io.swell.controller.nodes.StayReason.Cause;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.RetireReason;
+import io.swell.controller.nodes.machines.Retirements;
+import io.swell.controller.nodes.machines.Roll;
+import io.swell.controller.nodes.machines.Roster;
+import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.StayReason;
+import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.machines.Strangers;
 import java.util.Optional;
 
 /** Puts the planner's reasons into words, for the status and for operators' commands. */

@@ -3,7 +3,7 @@ package io.swell.controller.saved;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.controller.nodes.PoolOrders;
+import io.swell.controller.nodes.machines.PoolOrders;
 import io.swell.shared.input.Json;
 import io.swell.shared.protocol.Term;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.load.ProcessView;
-import io.swell.controller.nodes.NodeDemand;
+import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.NodesStatus;

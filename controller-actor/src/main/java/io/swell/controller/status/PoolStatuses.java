@@ -2,7 +2,7 @@ package io.swell.controller.status;
 
 import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.nodes.NodePlanner;
-import io.swell.controller.nodes.RetireReason;
+import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.PoolSettings;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;

@@ -4,6 +4,7 @@ import static io.swell.controller.nodes.BacklogOutlook.NO_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import org.junit.jupiter.api.Test;

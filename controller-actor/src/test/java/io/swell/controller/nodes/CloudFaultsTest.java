@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;

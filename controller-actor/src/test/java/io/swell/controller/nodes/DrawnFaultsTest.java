@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.SimulatedPlatform.Machine;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.SimulatedPlatform.Machine;
+import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;

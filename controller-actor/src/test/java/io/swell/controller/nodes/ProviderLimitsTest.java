@@ -4,6 +4,7 @@ import static io.swell.controller.nodes.CloudFaultsTest.REGULAR;
 import static io.swell.controller.nodes.CloudFaultsTest.SPOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.nodes.machines.NodeCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

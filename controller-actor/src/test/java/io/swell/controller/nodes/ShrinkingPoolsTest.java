@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
+import io.swell.controller.nodes.accounting.PoolMemory;
+import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import java.util.Arrays;

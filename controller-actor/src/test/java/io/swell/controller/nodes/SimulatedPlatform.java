@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.nodes.machines.Times;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;
 import io.swell.shared.config.NodePoolConfig;

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.load.ProcessView;
-import io.swell.controller.nodes.NodeDemand;
+import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;

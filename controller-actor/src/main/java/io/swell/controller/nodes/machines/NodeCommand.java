@@ -1,0 +1,43 @@
+package io.swell.controller.nodes.machines;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/**
+ * An action that the node planner asks for. A node goes in three steps: {@link Close}, {@link Seal}, and its removal in a
+ * {@link Call}.
+ */
+public sealed interface NodeCommand {
+
+    /**
+     * For the fleet: replace the host's replicas elsewhere.
+     *
+     * @param destinations by deployment, a host with room for each replacement
+     * @param evicts whether replicas drain even if no replacement finds room
+     */
+    public record Close(ProcessId host, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts)
+            implements NodeCommand {}
+
+    /** For the fleet: the room of a closed host is needed after all. */
+    public record Open(ProcessId host) implements NodeCommand {}
+
+    /**
+     * For the host, which confirms that it is empty. Repeated until the provider ends the node.
+     *
+     * @param staysReady whether the node passes its readiness probe, since a rollout would wait for it
+     */
+    public record Seal(ProcessId host, boolean staysReady) implements NodeCommand {}
+
+    /**
+     * For the provider of a pool: these calls in this order, and then a listing. Each must get one {@link ProviderAnswer}; the pool
+     * makes no other call until then.
+     *
+     * @param protect by id, whether the node is busy
+     */
+    public record Call(
+            String pool, OptionalInt growTo, OptionalInt cancelTo, List<String> remove, Map<String, Boolean> protect)
+            implements NodeCommand {}
+}

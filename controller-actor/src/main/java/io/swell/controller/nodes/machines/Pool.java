@@ -1,0 +1,442 @@
+package io.swell.controller.nodes.machines;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.Packing;
+import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.provider.NodeListing;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+
+/** The planner's state of one pool between plans. */
+public final class Pool {
+
+    /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */
+    private static final Map<String, Double> UNKNOWN = Map.of("cpu", 1e18, "memory", 1e18);
+
+    /** A pool must declare some resource, but a node outside pools may offer none. */
+    private static final ResourceAmounts NEXT_TO_NOTHING = new ResourceAmounts(Map.of("cpu", 1e-6));
+
+    /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
+    private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
+
+    public final Roster roster;
+    public final ProviderLine line;
+    public final StartTimes startTimes;
+    public final Retirements retirements;
+    public final OrderBackoff backoff = new OrderBackoff();
+    public final Rejections rejections = new Rejections();
+
+    private final DemandGrowth growth = new DemandGrowth();
+    /** Since when the pool has had one node too many, two, and so on. Which node that is may change meanwhile. */
+    private final List<Long> surplusSince = new ArrayList<>();
+
+    private NodePoolConfig config;
+    private List<HostState> hosts = List.of();
+    private ResourceAmounts size;
+    private int sizesForgotten;
+    private long forgetSizeMicros = Long.MIN_VALUE;
+    private String managedBy = "";
+    private String rollout = "";
+    private long rolloutBeganMicros;
+    private boolean servesCallers;
+    private int providersMinimum;
+    private int providersMaximum = NodeListing.NO_MAXIMUM;
+    private double spare;
+    /** Why it keeps one node although {@code min-nodes} is 0. */
+    private Optional<StayReason> keepsOneFor = Optional.empty();
+
+    private int openNodes;
+    private long listingsBeforeRoll = Long.MAX_VALUE;
+    private long orderNeededMicros;
+
+    public Pool(NodePoolConfig config) {
+        this.config = config;
+        this.startTimes = new StartTimes(Times.micros(config.startTime()));
+        this.roster = new Roster(backoff, startTimes, Times.micros(config.startTimeout()));
+        this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), roster, backoff);
+        this.retirements = new Retirements(this, new Roll(config));
+        this.size = declaredOver(UNKNOWN);
+    }
+
+    /** The pool that these nodes of one size would be, if another autoscaler sized it. */
+    public static Pool impliedBy(List<HostState> members, long now) {
+        HostState first = members.get(0);
+        Duration unused = Duration.ofMinutes(1);
+        Pool pool = new Pool(new NodePoolConfig(
+                first.node().pool(),
+                "external",
+                ConfigFactory.empty(),
+                first.resources().amounts().isEmpty() ? NEXT_TO_NOTHING : first.resources(),
+                0,
+                0,
+                OptionalInt.of(0),
+                Optional.empty(),
+                0,
+                unused,
+                unused,
+                unused,
+                unused));
+        pool.managedBy = "another autoscaler";
+        pool.observe(members, now);
+        return pool;
+    }
+
+    public void reconfigure(NodePoolConfig changed) {
+        boolean isResized = !changed.resources().equals(config.resources());
+        config = changed;
+        size = isResized ? declaredOver(UNKNOWN) : size;
+        startTimes.assume(Times.micros(changed.startTime()));
+        roster.giveUpAfter(Times.micros(changed.startTimeout()));
+        line.pollEvery(Times.micros(changed.pollInterval()));
+    }
+
+    public NodePoolConfig config() {
+        return config;
+    }
+
+    /** What a new node will offer. */
+    public ResourceAmounts size() {
+        return size;
+    }
+
+    private ResourceAmounts declaredOver(Map<String, Double> others) {
+        Map<String, Double> amounts = new HashMap<>(others);
+        amounts.putAll(config.resources().amounts());
+        return new ResourceAmounts(amounts);
+    }
+
+    /** A replica fits no pool. If this one has no node, its next may be larger than its last; that is tried ever more rarely. */
+    public void doubtSize(long now) {
+        if (roster.total() == 0 && hosts.isEmpty() && now >= forgetSizeMicros && !size.equals(declaredOver(UNKNOWN))) {
+            size = declaredOver(UNKNOWN);
+            forgetSizeMicros = now + Times.pause(++sizesForgotten, 5 * Times.MINUTE, Times.HOUR);
+        }
+    }
+
+    /** The members that name this pool. */
+    public List<HostState> hosts() {
+        return hosts;
+    }
+
+    /** Another autoscaler that sizes the pool; empty for none. */
+    public String managedBy() {
+        return managedBy;
+    }
+
+    /** Whether Swell sizes the pool. */
+    public boolean isOwn() {
+        return managedBy.isEmpty();
+    }
+
+    /** Whether Swell sizes the pool, and knows its nodes. */
+    public boolean mayChange() {
+        return isOwn() && line.listing().isPresent();
+    }
+
+    /** Whether nodes may be closed now. During a rollout the empty ones are its new nodes, which it waits for. */
+    public boolean mayClose() {
+        return mayChange() && !isRollingOut();
+    }
+
+    /** What is replacing the pool's nodes, other than Swell; empty for nothing. */
+    public String rollout() {
+        return rollout;
+    }
+
+    public boolean isRollingOut() {
+        return !rollout.isEmpty();
+    }
+
+    /** Whether the rollout has taken much longer than starting each node once. */
+    public boolean isRolloutOverdue(long now) {
+        long expected = Math.max(1, roster.live()) * startTimes.overdueMicros();
+        return isRollingOut() && now - rolloutBeganMicros >= Math.max(Times.MINUTE, expected);
+    }
+
+    /** Whether calls enter the cluster through its nodes, or did through the last ones that it had. */
+    public boolean servesCallers() {
+        return servesCallers;
+    }
+
+    /** Takes in its members. */
+    public void observe(List<HostState> members, long now) {
+        hosts = members;
+        openNodes = (int)
+                members.stream().filter(host -> host.phase() == Phase.OPEN).count();
+        servesCallers = members.isEmpty()
+                ? servesCallers
+                : members.stream().anyMatch(host -> host.node().servesCallers());
+        line.listing().ifPresent(listing -> {
+            managedBy = Roster.shortened(listing.managedBy());
+            rolloutBeganMicros = isRollingOut() ? rolloutBeganMicros : now;
+            rollout = Roster.shortened(listing.rollout());
+            providersMinimum = listing.minimum();
+            providersMaximum = listing.maximum();
+        });
+        roster.observe(members, now).stream().filter(this::isCurrent).forEach(joined -> checkSize(joined, now));
+        rejections.observe(roster.entries(), now);
+        for (int i = members.size() - 1; i >= 0; i--) {
+            if (isCurrent(members.get(i))) {
+                size = declaredOver(members.get(i).resources().amounts());
+                break;
+            }
+        }
+    }
+
+    private boolean isCurrent(HostState host) {
+        return !retirements.roll.isOutdated(host.node().id()) && !retirements.roll.isDue(config);
+    }
+
+    /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
+    public void judge(LongUnaryOperator strangers, boolean allReported, List<Demand> demands, long now) {
+        roster.spare(strangers, allReported, now);
+        if (!isOwn()) {
+            retirements.roll.cancel(config); // the other autoscaler replaces the nodes
+            roster.takeFailedStarts();
+        }
+        if (!mayChange()) {
+            return;
+        }
+        roster.judge(problem(), now);
+        roster.limitTo(config.maxNodes());
+        Roll roll = retirements.roll;
+        roll.retain(id -> roster.find(id) != null);
+        retirements.drained.removeIf(id -> roster.find(id) == null);
+        retirements.drained.stream()
+                .map(roster::find)
+                .filter(entry -> entry != null && entry.host() == null && !entry.isSpared())
+                .forEach(entry -> roster.dismiss(entry.id()));
+        roster.takeFailedStarts().stream()
+                .filter(start -> !roll.isOutdated(start.node()))
+                .forEach(start -> roll.stop(start.why()));
+        listingsBeforeRoll = roll.isDue(config) ? Math.min(listingsBeforeRoll, line.listings()) : Long.MAX_VALUE;
+        if (line.listings() > listingsBeforeRoll && allReported) {
+            roll.begin(config, roster);
+            listingsBeforeRoll = Long.MAX_VALUE;
+            size = declaredOver(UNKNOWN);
+            backoff.forget();
+            rejections.forget();
+        }
+        roll.checkReplicas(hosts, demands);
+    }
+
+    /** Smaller nodes than declared would be ordered again and again for a replica that fits on none. */
+    private void checkSize(HostState host, long now) {
+        new TreeMap<>(config.resources().amounts()).forEach((name, declared) -> {
+            double offered = host.resources().amounts().getOrDefault(name, 0.0);
+            if (Packing.roomFor(declared, offered, offered) < 1) {
+                String why = "node %s offers %s %s, but the pool declares %s"
+                        .formatted(host.node().id(), name, plain(offered), plain(declared));
+                backoff.halt(why, now);
+                retirements.roll.stop(why);
+            }
+        });
+    }
+
+    private static String plain(double amount) {
+        return BigDecimal.valueOf(amount).stripTrailingZeros().toPlainString();
+    }
+
+    /** Why the provider does not carry out orders; empty for no reason. */
+    public String problem() {
+        return line.listing().map(NodeListing::problem).map(Roster::shortened).orElse("");
+    }
+
+    /** Whether the node is ending or marked for removal, so that plans must not count on it. */
+    public boolean isGoing(HostState host) {
+        Entry entry = roster.find(host.node().id());
+        return entry != null && entry.isGoing();
+    }
+
+    /** Whether the member is known to be one certain machine of the provider's list. */
+    public boolean isMatched(HostState host) {
+        Entry entry = roster.find(host.node().id());
+        return entry != null && !entry.isShared();
+    }
+
+    /** The id of the node with that id or address; empty if the pool has none. */
+    public String idOf(String node) {
+        return roster.find(node) != null
+                ? node
+                : hosts.stream()
+                        .filter(host -> host.node().id().equals(node)
+                                || host.process().address().equals(node))
+                        .map(host -> host.node().id())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    public int coming() {
+        return isOwn() ? roster.coming() : 0;
+    }
+
+    public int doubtful() {
+        return isOwn() ? roster.doubtful() : 0;
+    }
+
+    /** {@code max-nodes}, or the provider's own limit. */
+    public int mostNodes() {
+        return Math.min(config.maxNodes(), providersMaximum);
+    }
+
+    public String maximumInWords() {
+        return providersMaximum < config.maxNodes()
+                ? "the provider allows " + providersMaximum
+                : "max-nodes is " + config.maxNodes();
+    }
+
+    public boolean isAtMaximum() {
+        return roster.total() >= mostNodes();
+    }
+
+    /** Whether a node is on its way out, and will make room for another. */
+    public boolean isShrinking() {
+        return openNodes < hosts.size()
+                || roster.entries().stream().anyMatch(entry -> entry.isEnding() || entry.isToRemove());
+    }
+
+    /** Whether the provider had no node lately, so that other pools come first. */
+    public boolean hasRunOut(long now) {
+        return backoff.hasRunOut(now);
+    }
+
+    /** How many nodes may be ordered now, or as soon as the provider has answered. */
+    public int headroom(long now) {
+        int most = laterHeadroom(now);
+        return backoff.isCautious(now) ? Math.max(0, Math.min(most, 1 - roster.coming())) : most;
+    }
+
+    /** The same once a node has joined: after a failure, the pool orders one node first. */
+    public int laterHeadroom(long now) {
+        boolean isListed = line.listing().isPresent()
+                || (!line.isSuspended()
+                        && line.unlistedMicros(now) < Math.max(LISTING_PATIENCE_MICROS, startTimes.usualMicros()));
+        if (!isOwn() || !isListed || backoff.isPaused(now) || roster.orders.areStuck()) {
+            return 0;
+        }
+        return Math.max(0, mostNodes() - roster.total());
+    }
+
+    public boolean fits(ResourceAmounts need) {
+        return need.amounts().entrySet().stream().allMatch(amount -> {
+            double offered = size.amounts().getOrDefault(amount.getKey(), 0.0);
+            return Packing.roomFor(amount.getValue(), offered, offered) >= 1;
+        });
+    }
+
+    /** Whether a node is on its way or could be ordered. That is assumed until the first listing. */
+    public boolean mayGrow(long now) {
+        return isOwn()
+                && !line.cannotList()
+                && (line.listing().isEmpty() || coming() + doubtful() > 0 || headroom(now) > 0);
+    }
+
+    /** Notes the demand on the pool, and returns the room to keep free; both in nodes. */
+    public double spareFor(double demand, long now) {
+        if (config.spare().isEmpty()) {
+            growth.observe(demand, startTimes.usualMicros(), now);
+        }
+        double wanted =
+                config.spare().isEmpty() ? growth.usual() : config.spare().getAsInt();
+        spare = config.maxNodes() == 0 ? 0 : wanted;
+        return spare;
+    }
+
+    public double spare() {
+        return spare;
+    }
+
+    public void keepOneFor(Optional<StayReason> purpose) {
+        keepsOneFor = purpose;
+    }
+
+    public int fewestNodes() {
+        int fewest = Math.max(config.minNodes(), Math.max(providersMinimum, keepsOneFor.isEmpty() ? 0 : 1));
+        return Math.min(fewest, config.maxNodes());
+    }
+
+    /** Whether the pool is at its minimum, so that its nodes are paid for even if they are empty. */
+    public boolean keepsAll() {
+        return openNodes <= fewestNodes();
+    }
+
+    /**
+     * Why an open node stays even if it is empty; nothing if it need not.
+     *
+     * @param open nodes that the pool would have with it
+     */
+    public Optional<StayReason> whyKeeps(HostState host, int open) {
+        if (host.kind() != Kind.PLAIN) {
+            return Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
+        }
+        if (isOwn() && !isMatched(host)) {
+            return Optional.of(
+                    new StayReason(roster.find(host.node().id()) == null ? Cause.UNLISTED : Cause.SHARED_ID));
+        }
+        if (open > fewestNodes()) {
+            return Optional.empty();
+        }
+        if (providersMinimum > config.minNodes()) {
+            return Optional.of(new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum));
+        }
+        return config.minNodes() > 0 ? Optional.of(new StayReason(Cause.MIN_NODES, config.minNodes())) : keepsOneFor;
+    }
+
+    public long keepEmptyMicros() {
+        return config.keepEmpty().map(Times::micros).orElse(2 * startTimes.usualMicros());
+    }
+
+    /** When the surplus node at that position may be closed. */
+    public long closesMicros(int position) {
+        return surplusSince.get(position) + keepEmptyMicros();
+    }
+
+    /** Closed nodes whose replicas have not been replaced yet. Those that only finish jobs hold up no other. */
+    public int moving() {
+        return (int) hosts.stream()
+                .filter(host -> host.phase() == Phase.CLOSED && host.serves())
+                .count();
+    }
+
+    /** Begins {@code keep-empty} for each further node that the pool has too many. */
+    public void countSurplus(int nodes, long now) {
+        surplusSince
+                .subList(Math.min(nodes, surplusSince.size()), surplusSince.size())
+                .clear();
+        surplusSince.addAll(Collections.nCopies(nodes - surplusSince.size(), now));
+    }
+
+    public void surplusClosed() {
+        surplusSince.remove(0);
+    }
+
+    /** Whether {@code move-replicas} allows it. */
+    public boolean mayEmpty(HostState host) {
+        return config.moveReplicas() || !host.serves();
+    }
+
+    /** Takes back stuck orders, once so many coming and doubtful nodes have not been needed for {@code keep-empty}. */
+    public void withdraw(int coming, int doubtful, boolean mayRemove, long now) {
+        if (coming + doubtful == 0 || !mayRemove || isRollingOut()) {
+            orderNeededMicros = now;
+        } else if (now - orderNeededMicros >= keepEmptyMicros()) {
+            roster.withdrawStuck(coming, doubtful);
+        }
+    }
+}

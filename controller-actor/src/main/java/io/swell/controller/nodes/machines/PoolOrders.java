@@ -1,0 +1,32 @@
+package io.swell.controller.nodes.machines;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The roll and the drains under way in one pool, which the next controller must continue.
+ *
+ * @param version of the pool when it was last rolled or first seen
+ * @param resources that the pool declared then
+ * @param rollIsDue whether a roll is ordered, and the next listing will name its nodes
+ * @param outdated ids of the nodes that the roll has yet to replace
+ * @param rolled how many nodes the roll began with
+ * @param stopped why the roll has stopped; empty if it has not
+ * @param drained ids of the nodes that an operator has drained
+ */
+public record PoolOrders(
+        String pool,
+        String version,
+        Map<String, Double> resources,
+        boolean rollIsDue,
+        Set<String> outdated,
+        int rolled,
+        String stopped,
+        Set<String> drained) {
+
+    public PoolOrders {
+        resources = Map.copyOf(resources);
+        outdated = Set.copyOf(outdated);
+        drained = Set.copyOf(drained);
+    }
+}

@@ -1,0 +1,5 @@
+/** Tracks which machines each pool has, and which of them must go. Read {@code Pool} first. */
+@NullMarked
+package io.swell.controller.nodes.machines;
+
+import org.jspecify.annotations.NullMarked;

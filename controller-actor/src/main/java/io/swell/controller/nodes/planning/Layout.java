@@ -1,0 +1,474 @@
+package io.swell.controller.nodes.planning;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot;
+import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.FleetSnapshot.Held;
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.RetireReason.Trait;
+import io.swell.controller.nodes.machines.Roster;
+import io.swell.controller.nodes.machines.StayReason;
+import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.planning.Room.Shape;
+import io.swell.controller.nodes.planning.Room.Shapes;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans where the missing replicas would go: on open nodes, then on closed nodes, then on nodes that are starting, and then on new
+ * nodes of the cheapest pool that fits. It changes neither the fleet nor a pool.
+ *
+ * <p>Only credible room counts. Nodes are ordered beside one that is overdue or lost, beside an order that the provider cannot fill,
+ * and beside a node that {@link Room#rejects rejects} the replicas.
+ */
+public final class Layout {
+
+    /** Replicas that are alike and have no room yet. */
+    static final class Missing {
+
+        final Shape shape;
+        final String version;
+        /** What a node stays for if it takes one of them. */
+        final StayReason purpose;
+
+        private int count;
+
+        /** Whether nodes whose processors are used up are of no use to them. */
+        private boolean isStarved;
+
+        Missing(Shape shape, String version, int count, StayReason purpose) {
+            this.shape = shape;
+            this.version = version;
+            this.count = count;
+            this.purpose = purpose;
+        }
+    }
+
+    /** The future nodes of one pool. */
+    static final class Growth {
+
+        /** An empty node, which takes nothing: it only says what would fit. */
+        final Room sample;
+
+        /** Ordered, and expected in time. */
+        final List<Room> coming = new ArrayList<>();
+        /** Overdue, lost, or not to be had. They are planned with only if nothing can be ordered beside them. */
+        final List<Room> doubtful = new ArrayList<>();
+        /** To be ordered now. */
+        final List<Room> added = new ArrayList<>();
+        /** Needed, but the pool may not order them. */
+        final List<Room> denied = new ArrayList<>();
+
+        private final int headroom;
+        private final int laterHeadroom;
+
+        private Growth(Room sample, int headroom, int laterHeadroom) {
+            this.sample = sample;
+            this.headroom = headroom;
+            this.laterHeadroom = laterHeadroom;
+        }
+
+        boolean mayAdd(int nodes) {
+            return added.size() + nodes <= headroom;
+        }
+
+        /** Also true if they must be ordered one after another. */
+        boolean mayAddLater(int nodes) {
+            return added.size() + nodes <= laterHeadroom;
+        }
+
+        List<Room> expected() {
+            return Stream.concat(coming.stream(), added.stream()).toList();
+        }
+
+        int unneededOrders() {
+            return unneeded(coming) + unneeded(doubtful);
+        }
+
+        static int unneeded(List<Room> rooms) {
+            return (int)
+                    rooms.stream().filter(room -> room.neededFor().isEmpty()).count();
+        }
+
+        /** Whether spare room or the pool's minimum is planned on a node that has not joined. */
+        boolean awaitsReserve(boolean evenIfDenied) {
+            return Stream.of(coming, doubtful, added, evenIfDenied ? denied : List.<Room>of())
+                    .flatMap(List::stream)
+                    .anyMatch(Room::holdsReserve);
+        }
+    }
+
+    /** @param version empty if no node rejects it, so that thousands of deployments are placed together */
+    private record Alike(Shape shape, String version, boolean isStarved) {}
+
+    /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
+    private static final int MOST_DENIED = 2_000;
+
+    public final Shapes shapes = new Shapes();
+    /** Of all hosts, in order of process. */
+    final List<Room> all = new ArrayList<>();
+    /** Of the hosts that take replicas. */
+    final List<Room> open = new ArrayList<>();
+
+    final List<Room> reopened = new ArrayList<>();
+    final Map<DeploymentId, Demand> demands = new HashMap<>();
+
+    private final List<Room> closed = new ArrayList<>();
+    private final Map<Pool, Growth> growths = new LinkedHashMap<>();
+    private final List<Demand> misfits = new ArrayList<>();
+    private final Map<ProcessId, String> useless = new HashMap<>();
+    private final long now;
+    private @Nullable Spread spread;
+
+    public Layout(FleetSnapshot fleet, Map<String, Pool> pools, long now) {
+        this.now = now;
+        fleet.deployments().forEach(demand -> demands.putIfAbsent(demand.deployment(), demand));
+        for (HostState host : fleet.hosts()) {
+            Pool pool = pools.get(host.node().pool());
+            Room room = new Room(shapes, host.resources(), host, pool);
+            for (Held replica : host.replicas()) {
+                room.take(shapes.of(replica.resources()), 1);
+            }
+            all.add(room);
+            if (host.reachable() && (pool == null || !pool.isGoing(host))) {
+                if (host.phase() == Phase.OPEN) {
+                    open.add(room);
+                } else if (host.phase() == Phase.CLOSED && (room.mark == null || room.has(Trait.ONLY_SAVES))) {
+                    closed.add(room);
+                }
+            }
+        }
+        for (Pool pool : pools.values()) {
+            Growth growth = new Growth(emptyNode(pool), pool.headroom(now), pool.laterHeadroom(now));
+            for (int i = pool.coming(); i > 0; i--) {
+                growth.coming.add(emptyNode(pool));
+            }
+            for (int i = pool.doubtful(); i > 0; i--) {
+                growth.doubtful.add(emptyNode(pool));
+            }
+            growths.put(pool, growth);
+        }
+    }
+
+    Room emptyNode(Pool pool) {
+        return new Room(shapes, pool.size(), null, pool);
+    }
+
+    /** Has one more node of the pool ordered. */
+    Room order(Pool pool) {
+        Room room = emptyNode(pool);
+        growth(pool).added.add(room);
+        return room;
+    }
+
+    /** Null unless the host takes replicas. */
+    @Nullable
+    Room openRoomOf(HostState host) {
+        return open.stream()
+                .filter(room -> room.process().equals(host.process()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Of the pool's members; for null, of the hosts outside pools. */
+    public Stream<Room> roomsOf(@Nullable Pool pool) {
+        return all.stream().filter(room -> room.pool == pool);
+    }
+
+    public Stream<Room> openRoomsOf(@Nullable Pool pool) {
+        return open.stream().filter(room -> room.pool == pool);
+    }
+
+    Set<Pool> pools() {
+        return growths.keySet();
+    }
+
+    /** Whether the pool needs nodes that it may not order. */
+    public boolean isShort(Pool pool) {
+        return !growth(pool).denied.isEmpty();
+    }
+
+    Spread spread() {
+        if (spread == null) {
+            spread = new Spread(open);
+        }
+        return spread;
+    }
+
+    Growth growth(Pool pool) {
+        return requireNonNull(growths.get(pool));
+    }
+
+    /** Deployments with missing replicas that fit neither a present node nor a pool. */
+    public List<Demand> misfits() {
+        return misfits;
+    }
+
+    /** Empty nodes that should make way for new ones, each with the evidence. */
+    public Map<ProcessId, String> useless() {
+        return useless;
+    }
+
+    /** Places the missing replicas of all deployments, those that need scarce resources or much room first. */
+    public void placeMissing(List<Demand> deployments) {
+        closed.stream().filter(this::staysAfterAll).toList().forEach(this::reopen);
+        Map<DeploymentId, Integer> kept = new HashMap<>();
+        reopened.stream()
+                .flatMap(room -> room.member().replicas().stream())
+                .filter(Held::serving)
+                .forEach(replica -> kept.merge(replica.deployment(), 1, Integer::sum));
+        Set<String> rejected = new HashSet<>();
+        all.forEach(room -> rejected.addAll(room.member().rejected()));
+        growths.keySet().forEach(pool -> rejected.addAll(pool.rejections.versions()));
+        Map<Alike, List<Demand>> groups = new LinkedHashMap<>();
+        for (Demand demand : deployments) {
+            if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
+                Alike kind = new Alike(
+                        shapes.of(demand.resources()),
+                        rejected.contains(demand.version()) ? demand.version() : "",
+                        demand.isStarved());
+                groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
+            }
+        }
+        for (Alike kind : groups.keySet().stream().sorted(largestFirst()).toList()) {
+            List<Demand> group = requireNonNull(groups.get(kind));
+            long count = group.stream()
+                    .mapToLong(demand -> demand.missing() - kept.getOrDefault(demand.deployment(), 0))
+                    .sum();
+            String names = group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
+            StayReason purpose = new StayReason(Cause.FOR_REPLICAS, names);
+            Missing missing =
+                    new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
+            List<Pool> pools = poolsFor(kind.shape(), kind.version());
+            missing.isStarved = kind.isStarved() && !pools.isEmpty();
+            if (!place(missing, pools)) {
+                misfits.addAll(group);
+            }
+        }
+    }
+
+    private Comparator<Alike> largestFirst() {
+        return Comparator.comparingInt((Alike kind) -> -kind.shape().scarceKinds())
+                .thenComparingDouble(kind -> -largestShare(kind.shape()));
+    }
+
+    private double largestShare(Shape shape) {
+        return growths.values().stream()
+                .mapToDouble(growth -> growth.sample.shareOf(shape))
+                .max()
+                .orElse(0);
+    }
+
+    /** Whether the reason to close the node is gone, or a replica waits for a replacement that has no room or does not start. */
+    private boolean staysAfterAll(Room room) {
+        return (room.pool != null && room.pool.retirements.isReleased(room.member()))
+                || room.member().replicas().stream()
+                        .filter(Held::serving)
+                        .map(replica -> demands.get(replica.deployment()))
+                        .anyMatch(demand ->
+                                demand != null && (demand.lacksRoom() || !demand.canMove() || demand.isFailing()));
+    }
+
+    private void reopen(Room room) {
+        closed.remove(room);
+        open.add(room);
+        reopened.add(room);
+        room.keepFor(new StayReason(Cause.REOPENED));
+    }
+
+    /**
+     * Places replicas, and adds nodes for those that are left.
+     *
+     * @param pools that may grow for them
+     * @return false if some are left, and there is no such pool
+     */
+    boolean place(Missing missing, List<Pool> pools) {
+        fill(
+                missing.isStarved
+                        ? open.stream()
+                                .filter(room -> !room.member().isUsedUp())
+                                .toList()
+                        : open,
+                missing);
+        while (missing.count > 0) {
+            Room room = best(closed, missing);
+            if (room == null) {
+                break;
+            }
+            reopen(room);
+            fill(List.of(room), missing);
+        }
+        if (missing.count > 0 && missing.purpose.cause() == Cause.FOR_REPLICAS) {
+            keepForAttempts(missing);
+        }
+        List<Pool> willing =
+                pools.stream().filter(pool -> !pauses(pool, missing.version)).toList();
+        for (Pool pool : missing.count > 0 ? pools : List.<Pool>of()) {
+            fill(growth(pool).expected(), missing);
+        }
+        grow(willing.stream().filter(pool -> !pool.hasRunOut(now)).toList(), missing);
+        grow(willing, missing);
+        willing.forEach(pool -> fill(growth(pool).doubtful, missing));
+        if (missing.count > 0 && !willing.isEmpty()) {
+            willing.forEach(pool -> findUseless(pool, missing));
+            deny(cheapest(willing, missing).orElseThrow(), missing);
+        }
+        return missing.count == 0;
+    }
+
+    private void grow(List<Pool> pools, Missing missing) {
+        while (missing.count > 0) {
+            Optional<Pool> able = cheapest(
+                    pools.stream().filter(pool -> growth(pool).mayAdd(1)).toList(), missing);
+            if (able.isEmpty()) {
+                return;
+            }
+            fill(List.of(order(able.get())), missing);
+        }
+    }
+
+    /** The cause of failed starts may pass, so until there is credible room the fleet needs one node on which to try again. */
+    private void keepForAttempts(Missing missing) {
+        open.stream()
+                .filter(room -> room.rejects(missing.version)
+                        && !room.member().refusedVersions().containsKey(missing.version))
+                .filter(room -> !room.member().serves() || room.roomFor(missing.shape) >= 1)
+                .max(Comparator.comparing(room -> room.member().serves()))
+                .ifPresent(room -> room.keepFor(new StayReason(Cause.FOR_ATTEMPTS, missing.purpose.subject())));
+    }
+
+    /** At its maximum, a pool can only try a new node in place of an empty one. Half a start's time tells a fault from a hiccup. */
+    private void findUseless(Pool pool, Missing missing) {
+        if (missing.purpose.cause() == Cause.FOR_REPLICAS
+                && pool.isAtMaximum()
+                && !pool.isShrinking()
+                && pool.rejections.lastedMicros(missing.version, now) >= pool.startTimes.usualMicros() / 2) {
+            openRoomsOf(pool)
+                    .filter(room -> !room.serves() && room.rejects(missing.version))
+                    .findFirst()
+                    .ifPresent(room -> useless.put(
+                            room.process(),
+                            "replicas of " + missing.purpose.subject() + " do not start here: "
+                                    + Roster.shortened(room.member().whyRejects(missing.version))));
+        }
+    }
+
+    /** Whether the pool orders no node for that version now, since its replicas have failed on new nodes too. */
+    boolean pauses(Pool pool, String version) {
+        return pool.rejections.isPaused(version, now);
+    }
+
+    private void deny(Pool pool, Missing missing) {
+        List<Room> denied = growth(pool).denied;
+        fill(denied, missing);
+        while (missing.count > 0 && denied.size() < MOST_DENIED) {
+            Room room = emptyNode(pool);
+            denied.add(room);
+            fill(List.of(room), missing);
+        }
+        missing.count = 0;
+    }
+
+    /** Reopens closed nodes and orders new ones until the pool has this many, even if no replica needs them. */
+    void keepAtLeast(Pool pool, int nodes) {
+        Growth growth = growth(pool);
+        int lacking = nodes - (int) openRoomsOf(pool).count();
+        for (Room room : List.copyOf(closed)) {
+            if (lacking > 0 && room.pool == pool) {
+                reopen(room);
+                lacking--;
+            }
+        }
+        if (lacking <= 0) {
+            return;
+        }
+        List<Room> future = new ArrayList<>(growth.expected());
+        while (future.size() < lacking && growth.mayAdd(1)) {
+            future.add(order(pool));
+        }
+        future.addAll(growth.doubtful);
+        future.addAll(growth.denied);
+        while (future.size() < lacking) {
+            Room room = emptyNode(pool);
+            growth.denied.add(room);
+            future.add(room);
+        }
+        future.subList(0, lacking).forEach(room -> room.keepFor(new StayReason(Cause.FOR_MINIMUM)));
+    }
+
+    /** The pools whose nodes fit the replica, may have its class, and have the fewest scarce resources that it would leave unused. */
+    List<Pool> poolsFor(Shape shape, String version) {
+        List<Pool> fitting = new ArrayList<>();
+        int fewest = Integer.MAX_VALUE;
+        for (Map.Entry<Pool, Growth> each : growths.entrySet()) {
+            Room sample = each.getValue().sample;
+            int unused = sample.unusedScarceKinds(shape);
+            if (sample.roomFor(shape) >= 1 && !each.getKey().rejections.lacksClass(version, now) && unused <= fewest) {
+                if (unused < fewest) {
+                    fitting.clear();
+                }
+                fewest = unused;
+                fitting.add(each.getKey());
+            }
+        }
+        return fitting;
+    }
+
+    public boolean mayGrowFor(ResourceAmounts need, String version) {
+        return poolsFor(shapes.of(need), version).stream()
+                .anyMatch(pool -> pool.mayGrow(now) && !pauses(pool, version));
+    }
+
+    /** By the price for each of these replicas that one node takes; at equal prices, the node that they fill best. */
+    Optional<Pool> cheapest(Collection<Pool> pools, Missing missing) {
+        return pools.stream()
+                .min(Comparator.comparingDouble((Pool pool) ->
+                                pool.config().pricePerHour() / Math.min(missing.count, fitting(pool, missing.shape)))
+                        .thenComparingInt(pool -> Math.abs(fitting(pool, missing.shape) - missing.count)));
+    }
+
+    /** How many such replicas an empty node of the pool takes. */
+    int fitting(Pool pool, Shape shape) {
+        return (int) growth(pool).sample.roomFor(shape);
+    }
+
+    private static void fill(List<Room> rooms, Missing missing) {
+        while (missing.count > 0) {
+            Room room = best(rooms, missing);
+            if (room == null) {
+                return;
+            }
+            int taken = Math.min(missing.count, (int) room.roomFor(missing.shape));
+            room.plan(new Room.Planned(missing.shape, missing.version, taken), missing.purpose);
+            missing.count -= taken;
+        }
+    }
+
+    /** Replicas of many deployments are placed together, so their spread is left to the fleet. */
+    private static @Nullable Room best(List<Room> rooms, Missing missing) {
+        return Room.best(rooms, missing.shape, Spread.Counts.NONE, room -> !room.rejects(missing.version));
+    }
+
+    /** The shapes of all replicas that could be asked for. */
+    public Set<Shape> shapesInUse() {
+        Set<Shape> used = new HashSet<>();
+        demands.values().forEach(demand -> used.add(shapes.of(demand.resources())));
+        return used;
+    }
+}

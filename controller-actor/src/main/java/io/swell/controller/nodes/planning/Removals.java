@@ -1,0 +1,165 @@
+package io.swell.controller.nodes.planning;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.RetireReason.Trait;
+import io.swell.controller.nodes.machines.StayReason;
+import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.planning.Layout.Growth;
+import io.swell.controller.nodes.planning.Relocation.Proposal;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives out the turns of {@code max-retiring}, and closes and seals nodes, during one plan. Nodes get their turns in the order of {@link
+ * RetireReason}, and nodes that are not needed get the rest. {@link Replacements}, {@link NodeExchange} and {@link Consolidation} only
+ * propose where the replicas would go.
+ */
+public final class Removals {
+
+    private final Layout layout;
+    private final boolean maySave;
+    private final long now;
+    private final Map<Pool, Integer> turnsTaken = new HashMap<>();
+    private final List<Proposal> replaced = new ArrayList<>();
+    private final Map<ProcessId, Integer> positions = new HashMap<>();
+    private final List<NodeCommand> commands = new ArrayList<>();
+
+    /** @param maySave whether nodes may go that are only dearer or not needed */
+    public Removals(Layout layout, boolean maySave, long now) {
+        this.layout = layout;
+        this.maySave = maySave;
+        this.now = now;
+    }
+
+    /** Takes capacity for the retiring nodes whose turn it is. To be called before spare capacity and minimums are planned. */
+    public void retire(NodeExchange exchange) {
+        for (Pool pool : layout.pools()) {
+            for (HostState host : pool.retirements.inTurn()) {
+                Room room = layout.openRoomOf(host);
+                if (room != null && !room.has(Trait.ONLY_SAVES)) {
+                    requireNonNull(room.mark).stays(replace(room, pool));
+                }
+            }
+        }
+        for (Proposal node : exchange.advance(layout, now)) {
+            Pool pool = requireNonNull(node.room().pool);
+            if (maySave && pool.mayClose() && hasTurn(pool)) {
+                turnsTaken.merge(pool, 1, Integer::sum);
+                layout.open.remove(node.room());
+                replaced.add(node);
+                exchange.accepted(node.room());
+            }
+        }
+    }
+
+    /** Returns what the node waits for. */
+    private StayReason replace(Room room, Pool pool) {
+        if (pool.isRollingOut()) {
+            return new StayReason(Cause.AWAITS_ROLLOUT, pool.rollout());
+        }
+        if (!hasTurn(pool) && (room.member().serves() || room.has(Trait.PROVES_NEW_NODES))) {
+            return new StayReason(Cause.AWAITS_TURN);
+        }
+        Relocation relocation = new Replacements(layout, now).relocate(room, pool);
+        if (!relocation.isDone() && !room.has(Trait.EVICTS)) {
+            relocation.undo();
+            return relocation.obstacle().orElseGet(() -> Replacements.whyNoNode(pool));
+        }
+        relocation.commit();
+        turnsTaken.merge(pool, 1, Integer::sum);
+        layout.open.remove(room);
+        if (!relocation.awaitsNode()) {
+            replaced.add(relocation.proposal(room));
+        }
+        return new StayReason(Cause.AWAITS_REPLACEMENT);
+    }
+
+    private boolean hasTurn(Pool pool) {
+        return pool.moving() + turnsTaken.getOrDefault(pool, 0) < pool.config().maxRetiring();
+    }
+
+    /** Turns the finished plan into commands. One call to each provider removes its sealed nodes and orders its new ones. */
+    public List<NodeCommand> carryOut(Consolidation consolidation, boolean allReported) {
+        layout.reopened.forEach(room -> commands.add(new NodeCommand.Open(room.process())));
+        replaced.stream()
+                .filter(node -> allReported && mayClose(node.room()))
+                .forEach(node ->
+                        close(node.room(), node.destinations(), node.room().has(Trait.EVICTS)));
+        for (Pool pool : layout.pools()) {
+            closeSurplus(pool, consolidation.surplus(pool));
+            if (!pool.line.isSuspended()) {
+                layout.roomsOf(pool).forEach(room -> finish(room, pool));
+            }
+            Growth growth = layout.growth(pool);
+            pool.withdraw(Growth.unneeded(growth.coming), Growth.unneeded(growth.doubtful), maySave, now);
+            pool.line.next(growth.added.size(), pool.isOwn(), now).ifPresent(commands::add);
+        }
+        return commands;
+    }
+
+    private boolean mayClose(Room room) {
+        Pool pool = requireNonNull(room.pool);
+        return pool.mayClose()
+                && !(room.has(Trait.KEEPS_RESERVE) && layout.growth(pool).awaitsReserve(!pool.isAtMaximum()));
+    }
+
+    /** Closes the nodes that have waited for {@code keep-empty}, in order. An empty node needs no turn. */
+    private void closeSurplus(Pool pool, List<Proposal> surplus) {
+        pool.countSurplus(surplus.size(), now);
+        int waiting = 0;
+        for (Proposal node : surplus) {
+            boolean moves = !node.destinations().isEmpty();
+            if (waiting == 0
+                    && maySave
+                    && pool.mayClose()
+                    && now >= pool.closesMicros(0)
+                    && (!moves || hasTurn(pool))) {
+                close(node.room(), node.destinations(), false);
+                pool.surplusClosed();
+                turnsTaken.merge(pool, moves ? 1 : 0, Integer::sum);
+            } else {
+                positions.put(node.room().process(), waiting++);
+            }
+        }
+    }
+
+    /** The node's position among the surplus nodes of its pool that stay open; -1 if it is none of them. */
+    public int positionOf(HostState host) {
+        return positions.getOrDefault(host.process(), -1);
+    }
+
+    /** Seals a closed node that is empty, and closes one that ends anyway, such as one that joined after it was given up. */
+    private void finish(Room room, Pool pool) {
+        HostState host = room.member();
+        boolean isClosed = host.phase() == Phase.CLOSED;
+        if (host.phase() == Phase.OPEN && pool.isGoing(host)) {
+            close(room, Map.of(), false);
+        } else if (isClosed && room.mark != null && room.has(Trait.EVICTS) && !room.mark.hasTurn()) {
+            // It was closed for another reason, which let its replicas wait for room.
+            room.mark.stays(new StayReason(Cause.AWAITS_REPLACEMENT));
+            close(room, Map.of(), true);
+        } else if (host.phase() == Phase.SEALED && host.reachable()) {
+            commands.add(new NodeCommand.Seal(host.process(), pool.isRollingOut()));
+        } else if (isClosed && host.replicas().isEmpty() && !layout.reopened.contains(room) && !pool.isRollingOut()) {
+            if (pool.isGoing(host) || (pool.isOwn() && pool.isMatched(host))) {
+                pool.roster.dismiss(host.node().id());
+                commands.add(new NodeCommand.Seal(host.process(), false));
+            } else {
+                commands.add(new NodeCommand.Open(host.process())); // nothing would remove it
+            }
+        }
+    }
+
+    private void close(Room room, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts) {
+        commands.add(new NodeCommand.Close(room.process(), destinations, evicts));
+    }
+}

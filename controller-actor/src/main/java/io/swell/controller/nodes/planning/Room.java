@@ -1,0 +1,304 @@
+package io.swell.controller.nodes.planning;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.HostRank;
+import io.swell.controller.fleet.HostRank.Tenure;
+import io.swell.controller.fleet.Packing;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.RetireReason.Trait;
+import io.swell.controller.nodes.machines.Retirements.Mark;
+import io.swell.controller.nodes.machines.StayReason;
+import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.ProcessId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The free resources of a running or planned node, while the planner places replicas. Amounts are arrays, since a plan compares them a
+ * million times.
+ */
+public final class Room {
+
+    /** Amounts of resources, by their position in {@link Shapes}. */
+    public static final class Shape {
+
+        private final int[] kinds;
+        private final double[] amounts;
+        private final int scarceKinds;
+
+        private Shape(int[] kinds, double[] amounts, int scarceKinds) {
+            this.kinds = kinds;
+            this.amounts = amounts;
+            this.scarceKinds = scarceKinds;
+        }
+
+        boolean isNothing() {
+            return kinds.length == 0;
+        }
+
+        int scarceKinds() {
+            return scarceKinds;
+        }
+    }
+
+    /** Numbers the names of resources, and keeps one shape for equal amounts. */
+    public static final class Shapes {
+
+        private final Map<String, Integer> positions = new HashMap<>();
+        private final Map<ResourceAmounts, Shape> known = new HashMap<>();
+        /** Saves hashing the amounts again for each replica. */
+        private final IdentityHashMap<ResourceAmounts, Shape> seen = new IdentityHashMap<>();
+
+        public Shape of(ResourceAmounts resources) {
+            Shape shape = seen.get(resources);
+            if (shape == null) {
+                shape = known.computeIfAbsent(resources, this::create);
+                seen.put(resources, shape);
+            }
+            return shape;
+        }
+
+        private Shape create(ResourceAmounts resources) {
+            int[] kinds = new int[resources.amounts().size()];
+            double[] amounts = new double[kinds.length];
+            int next = 0;
+            for (Map.Entry<String, Double> amount : resources.amounts().entrySet()) {
+                kinds[next] = positions.computeIfAbsent(amount.getKey(), name -> positions.size());
+                amounts[next++] = amount.getValue();
+            }
+            return new Shape(kinds, amounts, Packing.scarceKinds(resources));
+        }
+    }
+
+    /** Replicas or spare room that this plan has put on a node. */
+    record Planned(Shape shape, String version, int count) {}
+
+    /** Share of a node's processors up to which replicas are moved to it. */
+    private static final double FULL = 0.85;
+
+    /** Null for a node that has not joined. */
+    final @Nullable HostState host;
+
+    /** Null outside pools. */
+    final @Nullable Pool pool;
+
+    /** Null unless the node is to be retired. */
+    public final @Nullable Mark mark;
+
+    final String zone;
+    final boolean isRemovable;
+
+    /** Whether its replicas have used up its processors. An empty node that seems so is only warming up. */
+    final boolean isSaturated;
+
+    final List<Planned> planned = new ArrayList<>(0);
+
+    /** Whether it was ordered for the exchange that is under way. */
+    private boolean isOrderedForExchange;
+
+    /** Replicas that a {@link Relocation} has moved here. */
+    private int movedIn;
+
+    /** Whether replicas start or run here, or are planned to. */
+    private boolean serves;
+
+    /** Whether it is planned for spare room or the pool's minimum. */
+    private boolean holdsReserve;
+
+    /** Processors that replicas which move here may really use. */
+    private double spareCpu;
+
+    private Optional<StayReason> neededFor = Optional.empty();
+
+    private final int scarceKinds;
+    private final double[] size;
+    private final double[] free;
+
+    Room(Shapes shapes, ResourceAmounts offered, @Nullable HostState host, @Nullable Pool pool) {
+        Shape resources = shapes.of(offered);
+        this.host = host;
+        this.pool = pool;
+        this.mark = host == null || pool == null ? null : pool.retirements.of(host);
+        this.zone = host == null ? "" : host.node().zone();
+        this.isRemovable = pool != null && (host == null || host.kind() == Kind.PLAIN);
+        this.serves = host != null && host.serves();
+        this.isSaturated = host != null && serves && host.isUsedUp();
+        this.spareCpu = host == null || (!serves && host.use().isPresent())
+                ? offered.amounts().getOrDefault("cpu", Double.POSITIVE_INFINITY)
+                : host.use()
+                        .map(use -> Math.max(0, FULL * use.processors() - use.cpu()))
+                        .orElse(Double.POSITIVE_INFINITY);
+        this.scarceKinds = resources.scarceKinds;
+        int length = 0;
+        for (int kind : resources.kinds) {
+            length = Math.max(length, kind + 1);
+        }
+        this.size = new double[length];
+        for (int i = 0; i < resources.kinds.length; i++) {
+            size[resources.kinds[i]] = resources.amounts[i];
+        }
+        this.free = size.clone();
+    }
+
+    /** How many such replicas fit, with a fraction. */
+    public double roomFor(Shape need) {
+        double room = Integer.MAX_VALUE;
+        for (int i = 0; i < need.kinds.length; i++) {
+            int kind = need.kinds[i];
+            double fitting = kind < size.length ? Packing.roomFor(need.amounts[i], free[kind], size[kind]) : 0;
+            if (fitting < room) {
+                room = fitting;
+            }
+        }
+        return room;
+    }
+
+    /** Only for a node that has joined. */
+    public HostState member() {
+        return requireNonNull(host);
+    }
+
+    ProcessId process() {
+        return member().process();
+    }
+
+    double pricePerHour() {
+        return pool == null ? 0 : pool.config().pricePerHour();
+    }
+
+    /** Whether the node is to be retired for a reason with that trait. */
+    boolean has(Trait trait) {
+        return mark != null && mark.reason.has(trait);
+    }
+
+    /** Whether it lacks the class of that version, or its replicas are failing here. */
+    boolean rejects(String version) {
+        return host != null && host.rejects(version);
+    }
+
+    /** Also whether they have failed here lately. No replica that runs is moved to such a node. */
+    boolean doubts(String version) {
+        return host != null && host.doubts(version);
+    }
+
+    /** Whether it doubts any version. */
+    boolean hasFailures() {
+        return host != null
+                && !(host.doubts().isEmpty() && host.refusedVersions().isEmpty());
+    }
+
+    /**
+     * The room with the best {@link HostRank} of those that fit a replica; null if none does.
+     *
+     * @param others the other replicas of its deployment
+     */
+    static @Nullable Room best(List<Room> rooms, Shape shape, Spread.Counts others, Predicate<Room> isAllowed) {
+        Room best = null;
+        HostRank bestRank = null;
+        for (Room room : rooms) {
+            double fitting = room.roomFor(shape);
+            if (fitting >= 1 && isAllowed.test(room)) {
+                HostRank rank = room.rank(shape, others, fitting);
+                if (bestRank == null || rank.compareTo(bestRank) < 0) {
+                    best = room;
+                    bestRank = rank;
+                }
+            }
+        }
+        return best;
+    }
+
+    private HostRank rank(Shape shape, Spread.Counts others, double fitting) {
+        return new HostRank(
+                0,
+                mark != null,
+                isSaturated,
+                Tenure.of(isRemovable, serves() || (host != null && pool != null && pool.keepsAll())),
+                !shape.isNothing(),
+                unusedScarceKinds(shape),
+                others.inZoneOf(this),
+                others.on(this),
+                others.areAllOn(this),
+                fitting);
+    }
+
+    int unusedScarceKinds(Shape need) {
+        return scarceKinds - need.scarceKinds;
+    }
+
+    /** @param count negative to give room back */
+    void take(Shape need, int count) {
+        for (int i = 0; i < need.kinds.length; i++) {
+            if (need.kinds[i] < size.length) {
+                free[need.kinds[i]] -= count * need.amounts[i];
+            }
+        }
+    }
+
+    /** Puts missing replicas or spare room here. The first purpose stays. */
+    void plan(Planned more, StayReason purpose) {
+        take(more.shape(), more.count());
+        planned.add(more);
+        serves = true;
+        holdsReserve |= purpose.cause() == Cause.FOR_SPARE;
+        keepFor(neededFor.orElse(purpose));
+    }
+
+    /** @param count of replicas that each really use that CPU; negative to take them back */
+    void moveIn(Shape need, double cpu, int count) {
+        take(need, count);
+        spareCpu -= count * cpu;
+        movedIn += count;
+    }
+
+    void keepFor(StayReason purpose) {
+        neededFor = Optional.of(purpose);
+        holdsReserve |= purpose.cause() == Cause.FOR_MINIMUM;
+    }
+
+    /** Why this plan needs the room. */
+    Optional<StayReason> neededFor() {
+        return neededFor;
+    }
+
+    boolean serves() {
+        return serves || movedIn > 0;
+    }
+
+    void arrivedForExchange() {
+        isOrderedForExchange = true;
+        keepFor(new StayReason(Cause.FOR_EXCHANGE));
+    }
+
+    boolean isNew() {
+        return host == null || isOrderedForExchange;
+    }
+
+    boolean holdsReserve() {
+        return holdsReserve;
+    }
+
+    double spareCpu() {
+        return spareCpu;
+    }
+
+    /** The largest share of a resource that one such replica takes here. */
+    public double shareOf(Shape need) {
+        double share = 0;
+        for (int i = 0; i < need.kinds.length; i++) {
+            int kind = need.kinds[i];
+            share = kind < size.length && size[kind] > 0 ? Math.max(share, need.amounts[i] / size[kind]) : share;
+        }
+        return share;
+    }
+}
