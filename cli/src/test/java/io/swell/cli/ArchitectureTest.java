@@ -1,6 +1,7 @@
 package io.swell.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +10,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
+import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.planning.Removals;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.PurePackages;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,27 @@ class ArchitectureTest {
                 "io.swell.controller.autoscaling..",
                 "io.swell.controller.decision..",
                 "io.swell.controller");
+    }
+
+    @Test
+    void eachPackageOfPoolsUsesOnlyThoseBeforeIt() {
+        String nodes = "io.swell.controller.nodes";
+        doesNotDependOn(nodes + ".machines", nodes + ".planning", nodes + ".accounting", nodes);
+        doesNotDependOn(nodes + ".planning", nodes + ".accounting", nodes);
+        doesNotDependOn(nodes + ".accounting", nodes);
+    }
+
+    @Test
+    void onlyRemovalsClosesAndSealsNodes() {
+        check(constructors()
+                .that()
+                .areDeclaredIn(NodeCommand.Close.class)
+                .or()
+                .areDeclaredIn(NodeCommand.Seal.class)
+                .should()
+                .onlyBeCalled()
+                .byClassesThat()
+                .belongToAnyOf(Removals.class));
     }
 
     @Test

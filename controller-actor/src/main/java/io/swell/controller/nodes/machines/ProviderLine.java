@@ -76,7 +76,7 @@ public final class ProviderLine {
         return isSuspended() ? Optional.empty() : Optional.ofNullable(listing);
     }
 
-    /** @param why the provider must not be called; empty to go on */
+    /** Makes no call while there is a reason. */
     public void suspend(Optional<String> why, long now) {
         if (isSuspended() && why.isEmpty()) {
             listing = null;

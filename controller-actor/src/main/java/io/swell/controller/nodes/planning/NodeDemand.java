@@ -35,7 +35,7 @@ public record NodeDemand(int present, int wanted) {
     }
 
     /** While the fleet is spreading, replicas beyond the targets are only being moved, and so need no room. */
-    public static int wanted(FleetSnapshot fleet, boolean isSpreading, long now) {
+    static int wanted(FleetSnapshot fleet, boolean isSpreading, long now) {
         Map<DeploymentId, Integer> left = new HashMap<>();
         fleet.deployments().forEach(demand -> left.merge(demand.deployment(), demand.needed(), Integer::sum));
         Predicate<Held> needsRoom = replica ->

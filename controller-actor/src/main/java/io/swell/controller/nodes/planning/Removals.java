@@ -33,7 +33,7 @@ public final class Removals {
     private final Map<ProcessId, Integer> positions = new HashMap<>();
     private final List<NodeCommand> commands = new ArrayList<>();
 
-    /** @param maySave whether nodes may go that are only dearer or not needed */
+    /** Nodes that are only dearer or not needed go only if it {@code maySave}. */
     public Removals(Layout layout, boolean maySave, long now) {
         this.layout = layout;
         this.maySave = maySave;

@@ -83,7 +83,7 @@ public final class SpareRoom {
         return tallies;
     }
 
-    /** @param unread workers whose backlog only a node of a pool can read */
+    /** Also keeps a node for the {@code unread} workers, whose backlog only a node of a pool can read. */
     public static void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
         layout.pools().forEach(pool -> pool.keepOneFor(Optional.empty()));
         for (DeploymentId worker : unread) {
