@@ -35,6 +35,11 @@ public interface Tracing {
         return Untraced.OF_PROCESS;
     }
 
+    /** Creates no spans, and only passes contexts on. */
+    static Tracing none() {
+        return Untraced.NOTHING;
+    }
+
     /** Begins a call, which lasts until its caller has an answer. */
     Step call(DeploymentId deployment, CallContext context);
 

@@ -21,10 +21,12 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.worker.Backlog;
+import io.swell.worker.QueueConsumer;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.ScaleTarget;
+import io.swell.worker.running.DeliveredJobs;
 import io.swell.worker.running.JobMeter;
-import io.swell.worker.running.Jobs;
+import io.swell.worker.running.WorkerReplica;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,7 @@ public final class QueueWorkers implements Extension {
     private final CompletionStage<Links> connected = new CompletableFuture<>();
 
     /** The started replicas of each deployment that is registered. */
-    private final Map<DeploymentId, Set<Jobs<?>>> replicas = new HashMap<>();
+    private final Map<DeploymentId, Set<WorkerReplica>> replicas = new HashMap<>();
 
     private final List<ActorRef<BacklogCommand>> readers = new CopyOnWriteArrayList<>();
     private boolean isLeaving;
@@ -105,6 +107,27 @@ public final class QueueWorkers implements Extension {
         };
     }
 
+    /** Registers a consumer, and returns the factory for its replicas. */
+    public RequestHandlerFactory consumer(DeploymentId deployment, QueueConsumer consumer) {
+        BacklogSource backlog = new BacklogSource() {
+            @Override
+            public CompletionStage<Backlog> read(String handlerConfig) throws Exception {
+                return completedFuture(consumer.backlog());
+            }
+
+            @Override
+            public void close() {
+                consumer.closeBacklog();
+            }
+        };
+        JobMeter meter = register(deployment, backlog, Optional.empty());
+        return replica -> new ConsumerHandler(site -> {
+            DeliveredJobs jobs = new DeliveredJobs(consumer, site, meter);
+            track(deployment, jobs);
+            return jobs;
+        });
+    }
+
     /** Registers a scale target. */
     public void target(DeploymentId deployment, ScaleTarget target, Callable<Backlog> backlog) {
         Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
@@ -116,7 +139,7 @@ public final class QueueWorkers implements Extension {
 
     private synchronized JobMeter register(
             DeploymentId deployment, BacklogSource source, Optional<TargetResizer> target) {
-        Set<Jobs<?>> started = ConcurrentHashMap.newKeySet();
+        Set<WorkerReplica> started = ConcurrentHashMap.newKeySet();
         if (replicas.putIfAbsent(deployment, started) != null) {
             throw new IllegalArgumentException(deployment + " already has a worker or scale target in this process");
         }
@@ -135,12 +158,12 @@ public final class QueueWorkers implements Extension {
         return meter;
     }
 
-    private static WorkerHealth health(Set<Jobs<?>> replicas) {
-        return replicas.stream().map(Jobs::health).reduce(WorkerHealth.NONE, WorkerHealth::plus);
+    private static WorkerHealth health(Set<WorkerReplica> replicas) {
+        return replicas.stream().map(WorkerReplica::health).reduce(WorkerHealth.NONE, WorkerHealth::plus);
     }
 
-    private synchronized void track(DeploymentId deployment, Jobs<?> jobs) {
-        Set<Jobs<?>> started = requireNonNull(replicas.get(deployment));
+    private synchronized void track(DeploymentId deployment, WorkerReplica jobs) {
+        Set<WorkerReplica> started = requireNonNull(replicas.get(deployment));
         started.add(jobs);
         jobs.stopped().thenRun(() -> started.remove(jobs));
         if (isLeaving) {
@@ -153,7 +176,7 @@ public final class QueueWorkers implements Extension {
         if (!isLeaving) {
             isLeaving = true;
             readers.forEach(reader -> reader.tell(BacklogActor.Signal.LEAVE));
-            replicas.values().forEach(started -> started.forEach(Jobs::leave));
+            replicas.values().forEach(started -> started.forEach(WorkerReplica::leave));
         }
     }
 }

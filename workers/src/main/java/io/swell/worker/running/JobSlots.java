@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The running jobs of one replica: counts them, traces them, and abandons each at its timeout. Thread-safe. */
@@ -24,9 +25,9 @@ final class JobSlots<J> {
     /** For a job without a timeout. This is the longest time that Swell's timers accept. */
     private static final Duration UNLIMITED = Duration.ofDays(100);
 
-    private static final Tracing TRACING = Tracing.ofProcess();
-
-    private final QueueWorker<J> worker;
+    private final Function<J, Optional<Duration>> timeouts;
+    private final Function<J, String> names;
+    private final Tracing tracing;
     private final Work.Site site;
     private final JobMeter meter;
     /** Oldest first. */
@@ -42,7 +43,23 @@ final class JobSlots<J> {
     private long timerNanos;
 
     JobSlots(QueueWorker<J> worker, Work.Site site, JobMeter meter) {
-        this.worker = worker;
+        this(worker::timeout, worker::nameOf, Tracing.ofProcess(), site, meter);
+    }
+
+    /** For jobs on a library's threads. They get no span, which would cut the trace that the library continues from the message. */
+    static JobSlots<Thread> ofLibrary(Work.Site site, JobMeter meter) {
+        return new JobSlots<>(thread -> Optional.empty(), Thread::getName, Tracing.none(), site, meter);
+    }
+
+    private JobSlots(
+            Function<J, Optional<Duration>> timeouts,
+            Function<J, String> names,
+            Tracing tracing,
+            Work.Site site,
+            JobMeter meter) {
+        this.timeouts = timeouts;
+        this.names = names;
+        this.tracing = tracing;
         this.site = site;
         this.meter = meter;
     }
@@ -71,7 +88,7 @@ final class JobSlots<J> {
 
     synchronized RunningJob<J> begin(J job) {
         Optional<Duration> timeout = timeoutOf(job);
-        Tracing.Step step = TRACING.job(site.replica(), CallContext.random(), () -> nameOf(job));
+        Tracing.Step step = tracing.job(site.replica(), CallContext.random(), () -> nameOf(job));
         RunningJob<J> begun = new RunningJob<>(job, site.replica(), step, timeout.orElse(UNLIMITED));
         running.add(begun);
         meter.begun();
@@ -202,7 +219,7 @@ final class JobSlots<J> {
     /** A worker's method that throws must not cost a job that has been taken. */
     private Optional<Duration> timeoutOf(J job) {
         try {
-            return worker.timeout(job).map(limit -> limit.compareTo(UNLIMITED) > 0 ? UNLIMITED : limit);
+            return timeouts.apply(job).map(limit -> limit.compareTo(UNLIMITED) > 0 ? UNLIMITED : limit);
         } catch (Throwable e) {
             failuresLogged
                     .next(System.nanoTime())
@@ -214,7 +231,7 @@ final class JobSlots<J> {
 
     private String nameOf(J job) {
         try {
-            return LogText.oneLine(worker.nameOf(job));
+            return LogText.oneLine(names.apply(job));
         } catch (Throwable e) {
             return "(" + Failures.rootCause(e) + ")";
         }

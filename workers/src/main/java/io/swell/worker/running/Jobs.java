@@ -5,7 +5,6 @@ import static io.swell.worker.running.UserCalls.call;
 import static io.swell.worker.running.UserCalls.logFailure;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.swell.replica.running.Work;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the jobs of one worker replica: polls its queue, one poll at a time, whenever slots are free. A drain waits for running jobs
  * however long they take. Thread-safe: fields that are neither final nor volatile are used only in {@link SerialSteps}.
  */
-public final class Jobs<J> implements Work, QueueListener<J> {
+public final class Jobs<J> implements WorkerReplica, QueueListener<J> {
 
     /** The pause after an empty or failed poll doubles from the first to the second. */
     private static final long SHORTEST_PAUSE_MILLIS = 10;
@@ -118,7 +117,7 @@ public final class Jobs<J> implements Work, QueueListener<J> {
         // a downscale stops no job
     }
 
-    /** The node ends: running jobs have {@code graceful-shutdown-timeout}. */
+    @Override
     public void leave() {
         drain();
         Runnable cancel = after(site.gauge().gracefulShutdownTimeout(), this::stop);
@@ -138,7 +137,7 @@ public final class Jobs<J> implements Work, QueueListener<J> {
         return stopped;
     }
 
-    /** Completes when the worker has stopped. */
+    @Override
     public CompletionStage<Void> stopped() {
         return stopped;
     }
@@ -286,7 +285,7 @@ public final class Jobs<J> implements Work, QueueListener<J> {
         problem = "";
     }
 
-    /** Whether this replica's jobs move. One that takes no jobs yet, or no more, is neither working nor stalled. */
+    @Override
     public WorkerHealth health() {
         WorkerHealth own =
                 worker instanceof BlockingWorker<J> blocking ? blocking.health(site.slots()) : WorkerHealth.NONE;

@@ -1,0 +1,49 @@
+package io.swell.worker;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker for a library that takes, runs and acknowledges jobs on its own threads, such as a listener container of Spring. Swell only
+ * counts the jobs, and starts and stops the consumption. One instance serves all replicas of a process; its methods may block.
+ */
+public interface QueueConsumer {
+
+    /** What a replica offers its consumer. Thread-safe. */
+    interface Deliveries {
+
+        /** How many jobs the consumer should run concurrently: {@code max-ongoing-requests}. */
+        int slots();
+
+        /**
+         * Runs a job on this thread, and counts it. It is never delayed, refused or interrupted, since the library would take that for
+         * a failure of the job.
+         *
+         * @param messages by how much the job reduces the backlog; more than 1 for a batch
+         */
+        <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception;
+
+        /** Waits at most so long for the replica to drain, and returns whether it does. */
+        boolean awaitDrain(Duration limit) throws InterruptedException;
+
+        /** No job can be taken. The deployment is {@code degraded} with this cause until a job begins, or until {@link #recovered}. */
+        void failed(Throwable cause);
+
+        /** Jobs can be taken again. */
+        void recovered();
+    }
+
+    /**
+     * Consumes for one replica, on a thread of its own. When the replica drains, it must stop taking jobs, and return once the last is
+     * acknowledged. If it returns earlier, it is called again. If it throws, it has {@linkplain Deliveries#failed failed}, and is
+     * called again after 5 s.
+     */
+    void consume(Deliveries deliveries) throws Exception;
+
+    /** As {@link QueueWorker#backlog}. Called in one process of the cluster, one call at a time. */
+    Backlog backlog() throws Exception;
+
+    /** Frees the connections of {@link #backlog} until its next call. */
+    default void closeBacklog() {}
+}
