@@ -13,6 +13,7 @@ import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.host.OwnWork;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
@@ -27,6 +28,7 @@ import io.swell.shared.json.JsonMappers;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.trace.Interceptors;
 import io.swell.value.ValueModule;
+import io.swell.worker.QueueConsumer;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,6 +77,7 @@ public final class NodeBuilder {
     private final List<Class<?>> checkedServices = new ArrayList<>();
     private final List<Supplier<Optional<String>>> readinessChecks = new ArrayList<>();
     private final List<Consumer<ObjectMapper>> jsonCustomizers = new ArrayList<>();
+    private final List<OwnWork.Part> ownWork = new ArrayList<>();
     private boolean endsGivenSystem;
     private volatile boolean startCalled;
 
@@ -120,6 +123,16 @@ public final class NodeBuilder {
      */
     public NodeBuilder worker(String deployment, QueueWorker.Factory factory) {
         return add(deployment, system -> QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
+    }
+
+    /**
+     * Registers a worker whose jobs a library takes from the queue and runs on its own threads.
+     *
+     * @param deployment must be declared under {@code swell.deployments}
+     * @throws IllegalArgumentException if the deployment already has a factory
+     */
+    public NodeBuilder consumer(String deployment, QueueConsumer consumer) {
+        return add(deployment, system -> QueueWorkers.get(system).consumer(new DeploymentId(deployment), consumer));
     }
 
     private NodeBuilder add(String deployment, Function<ActorSystem<?>, RequestHandlerFactory> factory) {
@@ -195,6 +208,23 @@ public final class NodeBuilder {
      */
     public NodeBuilder readiness(Supplier<Optional<String>> whyNotReady) {
         readinessChecks.add(Objects.requireNonNull(whyNotReady, "a condition must not be null"));
+        return this;
+    }
+
+    /**
+     * Makes a pool wait for work that the program does outside of replicas, before it removes this node. If the node is told to stop,
+     * the work has as long as the jobs of replicas. Does nothing outside pools.
+     *
+     * @param name what {@code explain --nodes} says that the node waits for
+     * @param finish stops taking new work, and blocks until the rest has ended; called once, on a thread of its own
+     */
+    public NodeBuilder beforeRemoval(String name, AutoCloseable finish) {
+        return beforeRemoval(() -> name, finish);
+    }
+
+    /** The same with a name that follows the work's progress. It is read on any thread, and must not block. */
+    public NodeBuilder beforeRemoval(Supplier<String> name, AutoCloseable finish) {
+        ownWork.add(new OwnWork.Part(name, Objects.requireNonNull(finish, "finish must not be null")));
         return this;
     }
 
@@ -278,6 +308,7 @@ public final class NodeBuilder {
             }
         }
         ServiceFormat.requireServices(services, system);
+        ownWork.forEach(OwnWork.get(system)::add);
         readinessChecks.forEach(NodeHealth.get(system)::addCondition);
         Interceptors.get(system).set(ExceptionPolicy.class, exceptionPolicies);
         Interceptors.get(system).set(CallInterceptor.class, callInterceptors);

@@ -36,6 +36,7 @@ import io.swell.node.requests.ServiceTimesActor;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.host.OwnWork;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.running.CurrentReplica;
@@ -115,6 +116,7 @@ public final class ProcessParts implements HandleRegistry {
     private final Duration jobLimit;
     private @Nullable CompletionStage<Done> handedOver;
     private @Nullable CompletionStage<Done> left;
+    private @Nullable CompletionStage<Done> ownWorkEnded;
 
     /**
      * Starts the actors for this process's roles. When the system shuts down, the process leaves first.
@@ -354,7 +356,19 @@ public final class ProcessParts implements HandleRegistry {
 
     /** The first step of leaving, for a program that stops its own server before it stops Swell. Does nothing outside pools. */
     public CompletionStage<Done> beginLeaving() {
-        return isInPool() ? beginLeaving(leavingLimit) : DONE;
+        return isInPool()
+                ? beginLeaving(leavingLimit).thenCombine(finishOwnWork(leavingLimit), (done, also) -> done)
+                : DONE;
+    }
+
+    /** On a node of a pool, the program's own work has as long as the jobs of replicas, counted from the first call. */
+    private synchronized CompletionStage<Done> finishOwnWork(Duration limit) {
+        if (ownWorkEnded == null) {
+            ownWorkEnded = isInPool() ? OwnWork.get(system).finish().thenApply(ended -> Done.getInstance()) : DONE;
+        }
+        return ownWorkEnded
+                .toCompletableFuture()
+                .completeOnTimeout(Done.getInstance(), shorter(limit, jobLimit).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Has the replicas replaced from now on, and completes when callers have another node. */
@@ -382,7 +396,7 @@ public final class ProcessParts implements HandleRegistry {
      * Leaves the cluster, and completes when all is done or the limit has passed:
      *
      * <ol>
-     *   <li>The replicas are replaced and drain. Meanwhile the HTTP port answers the calls that it has.
+     *   <li>The replicas are replaced and drain. Meanwhile the HTTP port answers the calls that it has, and the program's own work finishes.
      *   <li>The program's handles accept no more requests, and answer theirs.
      *   <li>Streams that pass through this node finish.
      *   <li>The recorder writes the rest, and the pusher tells the controller.
@@ -395,6 +409,7 @@ public final class ProcessParts implements HandleRegistry {
         Supplier<Duration> rest = () ->
                 Collections.max(List.of(limit.minusNanos(System.nanoTime() - beganNanos), shorter(limit, ASK_LIMIT)));
         return closePort(limit, rest)
+                .thenCombine(finishOwnWork(limit), (done, also) -> done)
                 .thenCompose(drained ->
                         AskPattern.ask(pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler()))
                 .thenCompose(

@@ -42,6 +42,11 @@ public final class ForkedJvm implements AutoCloseable {
         return new ForkedJvmCommand(main.getName(), List.of(arguments));
     }
 
+    /** The same for a class that only another class path has. */
+    public static ForkedJvmCommand of(String main, String... arguments) {
+        return new ForkedJvmCommand(main, List.of(arguments));
+    }
+
     /** The same for a program of one source file, which the JVM compiles. */
     public static ForkedJvmCommand ofSource(Path file) {
         return new ForkedJvmCommand(file.toString(), List.of());

@@ -2,6 +2,7 @@ package io.swell.replica.host;
 
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.protocol.hosts.HostNode;
+import java.util.Optional;
 
 /**
  * Tracks a node's state in its pool: whether it has promised to stay empty (is sealed), and how much work its termination would cut
@@ -11,6 +12,7 @@ final class PoolMember {
 
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
+    private final OwnWork ownWork;
     private boolean sealed;
     private boolean staysReady;
     /** Whether a load balancer may still send calls, because it has not noticed that this node is sealed. */
@@ -18,10 +20,12 @@ final class PoolMember {
 
     private int inTransit;
     private int reportedAtRisk;
+    private Optional<String> reportedOwnWork = Optional.empty();
 
-    PoolMember(ReplicaHostSettings settings, ReplicaInventory inventory) {
+    PoolMember(ReplicaHostSettings settings, ReplicaInventory inventory, OwnWork ownWork) {
         this.settings = settings;
         this.inventory = inventory;
+        this.ownWork = ownWork;
     }
 
     boolean hasPool() {
@@ -31,7 +35,10 @@ final class PoolMember {
     /** Seals the host if it is empty and in a pool, and returns whether that is new. */
     boolean seal() {
         boolean seals = !sealed && hasPool() && inventory.all().isEmpty();
-        sealed |= seals;
+        if (seals) {
+            sealed = true;
+            ownWork.finish();
+        }
         return seals;
     }
 
@@ -54,9 +61,10 @@ final class PoolMember {
         return sealed;
     }
 
-    /** Whether the requests at risk have another magnitude than in the last report; they change too often to report each number. */
+    /** Whether the last report is out of date. Requests at risk change so often that only another magnitude counts. */
     boolean hasNews() {
-        return Integer.highestOneBit(atRisk()) != Integer.highestOneBit(reportedAtRisk);
+        return Integer.highestOneBit(atRisk()) != Integer.highestOneBit(reportedAtRisk)
+                || !awaitedOwnWork().equals(reportedOwnWork);
     }
 
     HostNode toReport() {
@@ -65,6 +73,7 @@ final class PoolMember {
             return new HostNode("", "", false, withoutDeadline, 0, settings.zone(), settings.servesCallers());
         }
         reportedAtRisk = atRisk();
+        reportedOwnWork = awaitedOwnWork();
         return new HostNode(
                 settings.pool(),
                 settings.nodeId(),
@@ -72,13 +81,21 @@ final class PoolMember {
                 withoutDeadline,
                 reportedAtRisk,
                 settings.zone(),
-                settings.servesCallers());
+                settings.servesCallers(),
+                Optional.empty(),
+                Optional.empty(),
+                reportedOwnWork);
+    }
+
+    private Optional<String> awaitedOwnWork() {
+        return sealed ? ownWork.unfinished() : Optional.empty();
     }
 
     /** No sum, since a call that entered here may also run here. */
     private int atRisk() {
         int running =
                 inventory.all().stream().mapToInt(HostedEntry::requestsAtRisk).sum();
-        return Math.max(running, Math.max(inTransit, expectsCalls ? 1 : 0));
+        return Math.max(
+                running, Math.max(inTransit, expectsCalls || awaitedOwnWork().isPresent() ? 1 : 0));
     }
 }

@@ -153,7 +153,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.factories = factories;
         this.listener = listener;
         this.log = new ReplicaLog(process.toString());
-        this.member = new PoolMember(settings, inventory);
+        this.member = new PoolMember(settings, inventory, OwnWork.get(context.getSystem()));
         this.journal = new ReplicaJournal(Optional.empty(), process);
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());

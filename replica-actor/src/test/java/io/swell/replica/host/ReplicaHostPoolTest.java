@@ -18,8 +18,10 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +93,44 @@ final class ReplicaHostPoolTest {
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
 
         assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+    }
+
+    @Test
+    void aSealedHostWaitsForTheProgramsOwnWorkAndNamesIt() {
+        CountDownLatch export = new CountDownLatch(1);
+        OwnWork work = OwnWork.get(fixture.kit.system());
+        work.add(new OwnWork.Part(() -> "the export", export::await));
+
+        HostReport sealed = seal();
+        fixture.acknowledge(sealed);
+        assertThat(sealed.node().orElseThrow().ownWork()).contains("the export");
+        assertThat(sealed.node().orElseThrow().requestsAtRisk()).isOne();
+
+        export.countDown();
+        work.finish().toCompletableFuture().join();
+        fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
+        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+    }
+
+    @Test
+    void ownWorkGoesOnWhileTheHostIsNotSealed() {
+        OwnWork work = OwnWork.get(fixture.kit.system());
+        work.add(new OwnWork.Part(() -> "the export", () -> {}));
+        fixture.running(A);
+
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", false, false, 0));
+        assertThat(work.unfinished()).contains("the export");
+    }
+
+    @Test
+    void ownWorkThatFailsToFinishKeepsNoNode() {
+        OwnWork work = OwnWork.get(fixture.kit.system());
+        work.add(new OwnWork.Part(() -> "the export", () -> {
+            throw new IOException("disk full");
+        }));
+        work.finish().toCompletableFuture().join();
+
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
     }
 
     @Test

@@ -116,7 +116,17 @@ final class WireSamples {
                         List.of(hosted(0), hosted(1_000)),
                         List.of(REPLICA),
                         host,
-                        Optional.of(new HostNode("general", "pod-1", true, true, 3)
+                        Optional.of(new HostNode(
+                                        "general",
+                                        "pod-1",
+                                        true,
+                                        true,
+                                        3,
+                                        "",
+                                        false,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of("the export"))
                                 .with(
                                         Optional.of(
                                                 new HostHeap(90, 20, 128, Map.of("echo", 40), true, "the heap grows")),

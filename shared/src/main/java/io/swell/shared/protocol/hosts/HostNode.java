@@ -1,6 +1,7 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.swell.shared.input.ShortText;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param servesCallers whether calls enter the cluster through it; false from a host of version 0.3
  * @param heap empty if it is not measured, as by a host of version 0.4
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
+ * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
  */
 public record HostNode(
         String pool,
@@ -26,13 +28,18 @@ public record HostNode(
         String zone,
         boolean servesCallers,
         Optional<HostHeap> heap,
-        Optional<AbruptEnd> predecessor) {
+        Optional<AbruptEnd> predecessor,
+        Optional<String> ownWork) {
+
+    private static final int LONGEST_OWN_WORK = 300;
 
     /** Of a node in no pool. */
     public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-    public HostNode {}
+    public HostNode {
+        ownWork = ownWork.map(names -> ShortText.of(names, LONGEST_OWN_WORK));
+    }
 
     /** Of a node that knows nothing of its heap or its last process. */
     public HostNode(
@@ -52,6 +59,7 @@ public record HostNode(
                 zone,
                 servesCallers,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -68,6 +76,6 @@ public record HostNode(
 
     public HostNode with(Optional<HostHeap> measured, Optional<AbruptEnd> found) {
         return new HostNode(
-                pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, servesCallers, measured, found);
+                pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, servesCallers, measured, found, ownWork);
     }
 }
