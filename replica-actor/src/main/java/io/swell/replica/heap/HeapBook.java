@@ -98,6 +98,11 @@ public final class HeapBook {
         allocated += all;
     }
 
+    /** The share of the heap that further calls cannot count on. What may be old garbage counts up to a half. */
+    public double fill() {
+        return (double) Math.max(live, Math.min(latest.getLast(), max / 2)) / max;
+    }
+
     /** Whether so many bytes matter in this heap. */
     public boolean isNotable(long bytes) {
         return bytes >= Math.max((double) NOISE, NOTABLE * max);

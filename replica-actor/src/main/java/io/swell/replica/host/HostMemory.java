@@ -135,6 +135,11 @@ final class HostMemory {
         book.measured(measured.heap());
     }
 
+    /** See {@link HeapBook#fill}. */
+    double fill() {
+        return book.fill();
+    }
+
     HostHeap toReport() {
         HostHeap heap = present();
         if (reported.leak().isEmpty() && !heap.leak().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.swell.replica.host;
 
+import io.swell.replica.processors.JvmThreads;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ProcessorGuard;
 import io.swell.replica.processors.ProcessorGuard.Tenant;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -29,10 +31,22 @@ final class HostProcessors {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostProcessors.class);
 
-    /** Deployments that use less than this many processors are not followed. */
-    private static final double NEGLIGIBLE_CPU = 0.005;
+    /** Deployments that use fewer processors and slots than this are not followed. */
+    private static final double NEGLIGIBLE = 0.005;
+
+    /** What was measured of one deployment since the last check, as means. */
+    private static final class Use {
+        ThreadGauge.Reading threads = ThreadGauge.Reading.IDLE;
+        double calls;
+        double borrowedCpu;
+
+        double cpu() {
+            return threads.cpu() + borrowedCpu;
+        }
+    }
 
     private final ProcessGauge process;
+    private final JvmThreads jvm = new JvmThreads();
     private final ProcessorGuard guard;
     private final ServiceThreads services;
     private final ReplicaInventory inventory;
@@ -65,37 +79,62 @@ final class HostProcessors {
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
         readNanos = now;
         ProcessGauge.Reading whole = process.read(seconds);
-        Map<DeploymentId, ThreadGauge.Reading> active = readThreads(whole, seconds);
-        Map<DeploymentId, List<HostedEntry>> replicas =
-                active.isEmpty() ? Map.of() : inventory.runningOf(active.keySet());
-        List<Tenant> tenants = new ArrayList<>();
-        replicas.forEach((deployment, entries) -> tenants.add(new Tenant(
-                deployment,
-                entries.size(),
-                entries.stream()
-                        .mapToInt(entry -> entry.spec().maxOngoingRequests())
-                        .sum(),
-                entries.stream().mapToInt(entry -> entry.gauge().ongoing()).sum(),
-                entries.stream().mapToDouble(entry -> entry.spec().cpu()).sum()
-                        / Math.max(offeredCpu, whole.processors()),
-                active.getOrDefault(deployment, ThreadGauge.Reading.IDLE))));
-        HostUse use = guard.observe(whole, tenants);
+        Map<DeploymentId, List<HostedEntry>> replicas = inventory.running();
+        Map<DeploymentId, Use> active = readActive(seconds, ProcessorGuard.isBusy(whole));
+        replicas.keySet().retainAll(active.keySet());
+        HostUse use = guard.observe(whole, replicas.isEmpty() ? List.of() : tenants(replicas, active, whole));
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
         return use;
     }
 
-    /** Of the deployments that compute, or that the guard follows. */
-    private Map<DeploymentId, ThreadGauge.Reading> readThreads(ProcessGauge.Reading whole, double seconds) {
-        boolean isBusy = ProcessorGuard.isBusy(whole);
-        Map<DeploymentId, ThreadGauge.Reading> readings = new HashMap<>();
-        dispatchers.forEachGauge((deployment, gauge) -> readings.put(deployment, gauge.read(seconds, isBusy)));
-        double measured =
-                readings.values().stream().mapToDouble(ThreadGauge.Reading::cpu).sum();
-        services.read(whole.cpu() - measured, isBusy)
-                .forEach((deployment, virtual) -> readings.merge(deployment, virtual, ThreadGauge.Reading::plus));
-        readings.entrySet().removeIf(each -> each.getValue().cpu() < NEGLIGIBLE_CPU && !guard.follows(each.getKey()));
-        return readings;
+    /** Of the deployments that compute or have calls, or that the guard follows. */
+    private Map<DeploymentId, Use> readActive(double seconds, boolean isBusy) {
+        Map<DeploymentId, Use> uses = new HashMap<>();
+        for (HostedEntry entry : inventory.all()) {
+            Use use = uses.computeIfAbsent(entry.replica().deployment(), first -> new Use());
+            double busySeconds = entry.gauge().takeBusySeconds();
+            use.calls += busySeconds / seconds;
+            use.borrowedCpu += entry.gauge().borrowed().takeSeconds(busySeconds) / seconds;
+        }
+        dispatchers.forEachGauge((deployment, gauge) ->
+                uses.computeIfAbsent(deployment, first -> new Use()).threads = gauge.read(seconds, isBusy));
+        uses.entrySet()
+                .removeIf(each -> Math.max(each.getValue().cpu(), each.getValue().calls) < NEGLIGIBLE
+                        && !guard.follows(each.getKey()));
+        return uses;
+    }
+
+    /** Adds what virtual threads and the JVM's helpers have used. */
+    private List<Tenant> tenants(
+            Map<DeploymentId, List<HostedEntry>> replicas, Map<DeploymentId, Use> uses, ProcessGauge.Reading whole) {
+        JvmThreads.Reading threads = jvm.read();
+        Map<DeploymentId, ThreadGauge.Reading> virtual = services.read(uses.keySet(), threads);
+        uses.forEach((deployment, use) ->
+                use.threads = use.threads.plus(virtual.getOrDefault(deployment, ThreadGauge.Reading.IDLE)));
+        double overhead = threads.overhead(
+                whole.cpu(),
+                uses.values().stream().mapToDouble(Use::cpu).sum(),
+                uses.values().stream().mapToDouble(use -> use.borrowedCpu).sum());
+        List<Tenant> tenants = new ArrayList<>();
+        replicas.forEach((deployment, entries) -> {
+            Use use = Objects.requireNonNull(uses.get(deployment));
+            tenants.add(new Tenant(
+                    deployment,
+                    entries.size(),
+                    entries.stream()
+                            .mapToInt(entry -> entry.spec().maxOngoingRequests())
+                            .sum(),
+                    entries.stream()
+                            .mapToInt(entry -> entry.gauge().measuredSlots())
+                            .max()
+                            .orElse(0),
+                    use.calls,
+                    entries.stream().mapToDouble(entry -> entry.spec().cpu()).sum()
+                            / Math.max(offeredCpu, whole.processors()),
+                    new ThreadGauge.Reading(overhead * use.cpu(), use.threads.waiting())));
+        });
+        return tenants;
     }
 
     private void limit(DeploymentId deployment, List<HostedEntry> entries) {

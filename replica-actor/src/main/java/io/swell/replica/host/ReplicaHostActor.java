@@ -182,6 +182,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReconfigureReplica.class, order -> accepts(order.term(), order), this::onReconfigure)
                 .onMessage(SealHost.class, order -> accepts(order.term(), order), this::onSeal)
                 .onMessage(CountRequests.class, order -> accepts(order.term(), order), this::onCount)
+                .onMessage(HostCommand.SetSlots.class, order -> accepts(order.term(), order), this::onSetSlots)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
                 .onMessage(ReplicaNews.Started.class, this::onStarted)
@@ -245,6 +246,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                     order.spec().gracefulShutdownTimeout(),
                     System::nanoTime,
                     nanos -> listener.served(replica.deployment(), nanos));
+            gauge.setMeasuredSlots(order.measuredSlots());
+            if (order.measuredSlots() > 0) { // the host reports one number for all
+                inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());
+            }
             inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge));
         }
         return reportChange(replica);
@@ -367,6 +372,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             entry.ref().tell(ReplicaActor.Order.STOP);
             awaitEnd(entry);
         }
+    }
+
+    private Behavior<HostCommand> onSetSlots(HostCommand.SetSlots order) {
+        inventory.setMeasuredSlots(order.deployment(), order.slots());
+        return this;
     }
 
     private Behavior<HostCommand> onCount(CountRequests order) {
@@ -498,8 +508,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onCheckProcessors(CheckProcessors due) {
-        List<ControllerCommand.HostMetrics> messages =
-                metrics.used(due.processors().check());
+        List<ControllerCommand.HostMetrics> messages = metrics.used(due.processors()
+                .check()
+                .withHeapFill(memory.map(HostMemory::fill).orElse(0.0)));
         link.controller().ifPresent(controller -> messages.forEach(controller::tell));
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();

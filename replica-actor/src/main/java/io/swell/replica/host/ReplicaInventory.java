@@ -44,11 +44,10 @@ final class ReplicaInventory {
                 .toList();
     }
 
-    /** The running replicas of these deployments. */
-    Map<DeploymentId, List<HostedEntry>> runningOf(Set<DeploymentId> deployments) {
+    /** The running replicas by deployment. */
+    Map<DeploymentId, List<HostedEntry>> running() {
         return entries.values().stream()
-                .filter(entry -> entry.isRunning()
-                        && deployments.contains(entry.replica().deployment()))
+                .filter(HostedEntry::isRunning)
                 .collect(Collectors.groupingBy(entry -> entry.replica().deployment()));
     }
 
@@ -115,5 +114,13 @@ final class ReplicaInventory {
         return replicas.stream()
                 .filter(replica -> !entries.containsKey(replica))
                 .toList();
+    }
+
+    /** Sets the slots of those of a deployment's replicas that have no fixed number. */
+    void setMeasuredSlots(DeploymentId deployment, int slots) {
+        of(deployment).stream()
+                .map(HostedEntry::gauge)
+                .filter(gauge -> gauge.measuredSlots() > 0)
+                .forEach(gauge -> gauge.setMeasuredSlots(slots));
     }
 }

@@ -1,13 +1,16 @@
 package io.swell.replica.host;
 
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a host reports its CPU and memory use: immediately if that changes a diagnosis, and otherwise seldom, since the message
- * is larger than a load report.
+ * Decides when a host reports its CPU and memory use: immediately if that may change a diagnosis or a decision, and otherwise seldom,
+ * since the message is larger than a load report.
  */
 final class ReportedUse {
 
@@ -15,6 +18,7 @@ final class ReportedUse {
     private static final int AFTER_A_CHANGE = 30;
 
     private static final int WITHOUT_A_CHANGE = 60;
+    private static final int WITH_MEASURED_SLOTS = 3;
 
     /** Share of the processors by which the use must change. */
     private static final double NOTABLE = 0.1;
@@ -27,11 +31,32 @@ final class ReportedUse {
     boolean observe(HostUse use) {
         latest = use;
         readings++;
-        if (told == null || told.usedUp() != use.usedUp() || !troubled(told).equals(troubled(use))) {
+        if (told == null
+                || told.usedUp() != use.usedUp()
+                || !troubled(told).equals(troubled(use))
+                || hasOtherLoad(told, use)) {
             return true;
         }
         boolean hasChanged = Math.abs(use.cpu() - told.cpu()) >= NOTABLE * use.processors();
+        if (use.deployments().stream().anyMatch(share -> share.measuredSlots() > 0)
+                && readings >= WITH_MEASURED_SLOTS) {
+            return true;
+        }
         return readings >= (hasChanged ? AFTER_A_CHANGE : WITHOUT_A_CHANGE);
+    }
+
+    private static boolean hasOtherLoad(HostUse before, HostUse now) {
+        Map<DeploymentId, HostUse.Share> earlier = new HashMap<>();
+        before.deployments().forEach(share -> earlier.put(share.deployment(), share));
+        return earlier.size() != now.deployments().size()
+                || now.deployments().stream().anyMatch(share -> differs(earlier.get(share.deployment()), share));
+    }
+
+    private static boolean differs(HostUse.@Nullable Share before, HostUse.Share now) {
+        return before == null
+                || before.measuredSlots() != now.measuredSlots()
+                || Math.abs(now.cpu() - before.cpu()) > NOTABLE * Math.max(0.5, before.cpu())
+                || Math.abs(now.calls() - before.calls()) > Math.max(1, before.calls() / 4);
     }
 
     private static List<String> troubled(HostUse use) {

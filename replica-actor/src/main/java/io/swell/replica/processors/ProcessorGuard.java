@@ -30,34 +30,45 @@ public final class ProcessorGuard {
     /** Share of its processors from which a process is busy. */
     private static final double BUSY = 0.9;
 
-    /** A reading's weight in the reported means. */
-    private static final double WEIGHT = 0.3;
+    private static final double WEIGHT = HostUse.READING_WEIGHT;
 
     private static final double LEAST_REPORTED_CPU = 0.02;
-    private static final int MOST_REPORTED = 10;
+    private static final double LEAST_REPORTED_CALLS = 0.1;
+
+    /** They take up to 64 KiB of a message. */
+    private static final int MOST_REPORTED = 300;
 
     /**
      * One deployment on this host.
      *
      * @param slots of all its replicas
-     * @param ongoing requests in them now
+     * @param measuredSlots of each, with {@code max-ongoing-requests = auto}; otherwise 0
+     * @param ongoing requests in them, on average
      * @param declared its replicas' share of the processors that the host offers, from 0 to 1
      */
     public record Tenant(
             DeploymentId deployment,
             int replicas,
             int slots,
-            int ongoing,
+            int measuredSlots,
+            double ongoing,
             double declared,
             ThreadGauge.Reading threads) {}
 
     private static final class Followed {
         final Lasting starved = new Lasting();
         int replicas;
+        int measuredSlots;
         double cpu;
+        double calls;
+        double waiting;
 
         /** 0 for none. */
         int limit;
+
+        boolean isNotable() {
+            return cpu >= LEAST_REPORTED_CPU || calls >= LEAST_REPORTED_CALLS;
+        }
     }
 
     /** A condition that counts once it has held for five readings in a row, and until it has failed for ten. */
@@ -108,9 +119,13 @@ public final class ProcessorGuard {
             ThreadGauge.Reading threads = tenant.threads();
             its.replicas = tenant.replicas();
             its.cpu += WEIGHT * (threads.cpu() - its.cpu);
+            its.calls += WEIGHT * (tenant.ongoing() - its.calls);
+            its.waiting += WEIGHT * (threads.waiting() - its.waiting);
+            its.measuredSlots = tenant.measuredSlots();
+            boolean isBystander = isBystander(tenant, process);
             its.starved.observe(isStarved(tenant, process));
-            if (its.limit > 0 || culprits.contains(tenant)) {
-                its.limit = nextLimit(its.limit, tenant, aim);
+            if (its.limit > 0 || (culprits.contains(tenant) && !isBystander)) {
+                its.limit = nextLimit(its.limit, tenant, computes && !isBystander ? aim : Double.POSITIVE_INFINITY);
             }
             next.put(tenant.deployment(), its);
         }
@@ -119,6 +134,14 @@ public final class ProcessorGuard {
         usedUp.observe(isBusy(process) || tenants.stream().anyMatch(each -> isStarved(each, process)));
         return new HostUse(
                 process.processors(), rounded(cpu), usedUp.holds, process.heapMib(), process.maxHeapMib(), shares());
+    }
+
+    /** Whether its calls wait for something else, in a process that is half idle: other processes then crowd the machine. */
+    private static boolean isBystander(Tenant tenant, ProcessGauge.Reading process) {
+        double blocked = tenant.ongoing() - tenant.threads().runnable();
+        return process.cpu() < process.processors() / 2
+                && blocked
+                        > Math.max(tenant.ongoing() / 4, 10 * tenant.threads().cpu());
     }
 
     /** Unless the process is busy, other processes cause the wait. That counts only if it is much of the requests' time. */
@@ -151,26 +174,29 @@ public final class ProcessorGuard {
 
     private List<HostUse.Share> shares() {
         return followed.entrySet().stream()
-                .filter(each -> each.getValue().cpu >= LEAST_REPORTED_CPU)
+                .filter(each -> each.getValue().isNotable())
                 .map(each -> new HostUse.Share(
                         each.getKey(),
                         each.getValue().replicas,
                         rounded(each.getValue().cpu),
                         each.getValue().starved.holds,
-                        each.getValue().limit))
+                        each.getValue().limit,
+                        rounded(each.getValue().calls),
+                        rounded(each.getValue().waiting),
+                        each.getValue().measuredSlots))
                 .sorted(Comparator.comparingDouble(HostUse.Share::cpu).reversed())
                 .limit(MOST_REPORTED)
                 .toList();
     }
 
     private static double rounded(double processors) {
-        return Math.round(processors * 100) / 100.0;
+        return Math.round(processors * 1_000) / 1_000.0;
     }
 
     /** Whether it has a past that later readings continue, even if its threads are idle now. */
     public boolean follows(DeploymentId deployment) {
         Followed its = followed.get(deployment);
-        return its != null && (its.limit > 0 || its.starved.holds || its.cpu >= LEAST_REPORTED_CPU);
+        return its != null && (its.limit > 0 || its.starved.holds || its.isNotable());
     }
 
     /** The most requests at once of a deployment; empty without a limit. */

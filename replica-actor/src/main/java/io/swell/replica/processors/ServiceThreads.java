@@ -6,6 +6,7 @@ import akka.actor.typed.ExtensionId;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The virtual threads that run the services of this process, by deployment. */
@@ -20,6 +21,8 @@ public final class ServiceThreads implements Extension {
 
     private final Map<DeploymentId, VirtualThreads> byDeployment = new ConcurrentHashMap<>();
 
+    private final CarrierShares shares = new CarrierShares();
+
     ServiceThreads() {}
 
     public static ServiceThreads get(ActorSystem<?> system) {
@@ -30,21 +33,14 @@ public final class ServiceThreads implements Extension {
         return byDeployment.computeIfAbsent(deployment, first -> new VirtualThreads());
     }
 
-    /**
-     * Estimates a reading for each deployment that has a runnable thread.
-     *
-     * @param cpu processors that the process used, less those that other gauges have measured
-     */
-    public Map<DeploymentId, ThreadGauge.Reading> read(double cpu, boolean isProcessBusy) {
+    /** Estimates a reading for each of these deployments that has virtual threads. One thread only. */
+    public Map<DeploymentId, ThreadGauge.Reading> read(Set<DeploymentId> active, JvmThreads.Reading jvm) {
         Map<DeploymentId, VirtualThreads.Sample> samples = new HashMap<>();
-        byDeployment.forEach((deployment, threads) -> samples.put(deployment, threads.sample()));
-        samples.values().removeIf(sample -> sample.runnable() == 0);
-        int mounted = samples.values().stream()
-                .mapToInt(VirtualThreads.Sample::mounted)
-                .sum();
-        double cpuPerThread = Math.max(0, cpu) / Math.max(1, mounted);
-        Map<DeploymentId, ThreadGauge.Reading> readings = new HashMap<>();
-        samples.forEach((deployment, sample) -> readings.put(deployment, sample.reading(cpuPerThread, isProcessBusy)));
-        return readings;
+        byDeployment.forEach((deployment, threads) -> {
+            if (active.contains(deployment)) {
+                samples.put(deployment, threads.sample());
+            }
+        });
+        return shares.divide(samples, jvm.carriers(), jvm.activeCarriers());
     }
 }

@@ -13,19 +13,7 @@ public final class VirtualThreads {
      * @param mounted on a carrier thread
      * @param runnable mounted, or waiting for a carrier
      */
-    public record Sample(int mounted, int runnable) {
-
-        /**
-         * Estimates a reading. It is close while the processors are saturated, and too low under light load.
-         *
-         * @param cpuPerThread processors that each mounted thread of the process gets
-         * @param isProcessBusy otherwise the sample has met a burst of short requests
-         */
-        public ThreadGauge.Reading reading(double cpuPerThread, boolean isProcessBusy) {
-            double cpu = mounted * Math.min(1, cpuPerThread);
-            return new ThreadGauge.Reading(cpu, isProcessBusy ? runnable - cpu : 0);
-        }
-    }
+    public record Sample(int mounted, int runnable) {}
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
@@ -42,6 +30,11 @@ public final class VirtualThreads {
             threads.add(thread); // before it runs: most of a crowd waits for its first turn
             return thread;
         };
+    }
+
+    /** {@code Thread.isVirtual} came with Java 21. */
+    static boolean isVirtual(Thread thread) {
+        return thread.getClass().getName().equals("java.lang.VirtualThread");
     }
 
     public Sample sample() {

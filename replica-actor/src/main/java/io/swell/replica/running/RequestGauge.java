@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import io.swell.replica.processors.BorrowedThreads;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -23,11 +24,15 @@ public final class RequestGauge {
     private final LongConsumer served;
     private final CallingThread thread = new CallingThread();
     private final AtomicLong ended = new AtomicLong();
+    private final BorrowedThreads borrowed = new BorrowedThreads();
     private volatile int ongoing;
     private volatile int allowed = Integer.MAX_VALUE;
+    private volatile int measuredSlots;
     private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
     private volatile long longestNanos;
+    private long changedNanos;
+    private long busyNanos;
 
     /**
      * Starts without requests.
@@ -56,18 +61,48 @@ public final class RequestGauge {
      *
      * @param oldestBegunNanos when the first of them began; ignored if there are none
      */
-    public void has(int requests, long oldestBegunNanos) {
+    public synchronized void has(int requests, long oldestBegunNanos) {
+        addBusyTime();
         oldestNanos = oldestBegunNanos;
         ongoing = requests;
+    }
+
+    private void addBusyTime() {
+        long nowNanos = nanoTime.getAsLong();
+        busyNanos += ongoing * (nowNanos - changedNanos);
+        changedNanos = nowNanos;
+    }
+
+    /** The time that all requests together have spent in the replica since the last call. */
+    public synchronized double takeBusySeconds() {
+        addBusyTime();
+        double seconds = busyNanos / 1e9;
+        busyNanos = 0;
+        return seconds;
+    }
+
+    public BorrowedThreads borrowed() {
+        return borrowed;
     }
 
     public int ongoing() {
         return ongoing;
     }
 
-    /** Most requests that may run while the host protects its processors; may be 0. */
+    /** Most requests that may run, by the measured slots and while the host protects its processors; may be 0. */
     public int allowed() {
-        return allowed;
+        return measuredSlots == 0 ? allowed : Math.min(allowed, measuredSlots);
+    }
+
+    /** 0 for a fixed {@code max-ongoing-requests}. */
+    public int measuredSlots() {
+        return measuredSlots;
+    }
+
+    /** For the host. */
+    public void setMeasuredSlots(int slots) {
+        measuredSlots = slots;
+        whenAllowedMore.run();
     }
 
     /** For the host. */

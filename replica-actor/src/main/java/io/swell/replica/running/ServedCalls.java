@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import io.swell.replica.processors.BorrowedThreads;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -231,6 +232,8 @@ final class ServedCalls implements Work {
         if (outcome.isDone()) {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
+            BorrowedThreads borrowed = site.gauge().borrowed();
+var unused = outcome.thenRun(() -> borrowed.completes(request.begunNanos(), site.system().name()));
             context.pipeToSelf(outcome, (ended, never) -> new RequestEnded(request, ended));
         }
         return returnedNanos;

@@ -19,7 +19,7 @@ class ProcessorGuardTest {
     private ProcessorGuard guard = new ProcessorGuard(true);
 
     private static Tenant tenant(DeploymentId id, int ongoing, double declared, double cpu, double waiting) {
-        return new Tenant(id, 20, 100, ongoing, declared, new ThreadGauge.Reading(cpu, waiting));
+        return new Tenant(id, 20, 100, 0, ongoing, declared, new ThreadGauge.Reading(cpu, waiting));
     }
 
     private HostUse observe(int times, double cpu, Tenant... tenants) {
@@ -73,13 +73,24 @@ class ProcessorGuardTest {
         assertThat(guard.limit(HEAVY)).isEmpty();
     }
 
+    @Test
+    void theLimitOfAWaitingServiceEndsThoughOtherProcessesKeepTheMachineBusy() {
+        observe(1, 2, tenant(HEAVY, 100, 0.1, 2, 52));
+        assertThat(guard.limit(HEAVY)).hasValue(15);
+
+        observe(3, 0.5, tenant(HEAVY, 15, 0.1, 0.35, 8));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "waits for a database, 100, 0.05, 0",
         "uses far more than it declares, 2, 1.5, 0.1",
         "fills the processors with a few threads, 10, 1.95, 8",
         "shares the machine with another process, 100, 0.3, 6",
-        "waits for a database on a crowded machine, 100, 0.1, 25"
+        "waits for a database on a crowded machine, 100, 0.1, 25",
+        "computes a little on a crowded machine, 100, 0.4, 25"
     })
     void limitsNoDeploymentThat(String load, int ongoing, double cpu, double waiting) {
         observe(60, cpu, tenant(HEAVY, ongoing, 0.01, cpu, waiting));
@@ -102,8 +113,8 @@ class ProcessorGuardTest {
                         100,
                         400,
                         List.of(
-                                new HostUse.Share(HEAVY, 20, 1.8, true, 0),
-                                new HostUse.Share(OTHER, 20, 0.1, false, 0))));
+                                new HostUse.Share(HEAVY, 20, 1.8, true, 0, 5.999, 3.999, 0),
+                                new HostUse.Share(OTHER, 20, 0.1, false, 0, 2.999, 2.5, 0))));
         assertThat(observe(10, 0.1).usedUp()).isFalse();
     }
 

@@ -1,12 +1,15 @@
 package io.swell.replica.processors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swell.replica.processors.ThreadGauge.Reading;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -22,13 +25,29 @@ class ServiceThreadsTest {
 
     @Test
     void mountedThreadsShareTheProcessorsAndTheOthersWait() {
-        assertThat(new VirtualThreads.Sample(2, 50).reading(0.75, true)).isEqualTo(new Reading(1.5, 48.5));
-        assertThat(new VirtualThreads.Sample(1, 1).reading(3, true)).isEqualTo(new Reading(1, 0));
+        assertThat(reading(2, 50, 1.5, 2)).isEqualTo(new Reading(1.5, 48.5));
+    }
+
+    private static Reading reading(int mounted, int runnable, double cpu, int activeCarriers) {
+        return Objects.requireNonNull(new CarrierShares()
+                .divide(Map.of(HEAVY, new VirtualThreads.Sample(mounted, runnable)), cpu, activeCarriers)
+                .get(HEAVY));
+    }
+
+    @Test
+    void theVirtualThreadsOfAWebServerKeepTheirPart() {
+        assertThat(reading(1, 1, 4, 4).cpu()).isCloseTo(1, within(0.01));
+        assertThat(reading(0, 0, 4, 4).cpu()).isCloseTo(0, within(0.01));
+    }
+
+    @Test
+    void shortCallsCountThoughNoSampleFindsThem() {
+        assertThat(reading(0, 0, 0.125, 0)).isEqualTo(new Reading(0.125, 0));
     }
 
     @Test
     void aBurstOnAnIdleProcessIsNoWait() {
-        assertThat(new VirtualThreads.Sample(2, 50).reading(0.05, false)).isEqualTo(new Reading(0.1, 0));
+        assertThat(reading(2, 50, 0.125, 2)).isEqualTo(new Reading(0.125, 0));
     }
 
     @Test
@@ -53,12 +72,18 @@ class ServiceThreadsTest {
             services.of(LIGHT).measuring(virtual).newThread(() -> {}).start();
 
             // A single sample may find a thread blocked for a moment, as while it loads a class.
-            Map<DeploymentId, Reading> expected = Map.of(HEAVY, new Reading(carriers, 20), LIGHT, new Reading(0, 1));
-            spinUntil(() -> services.read(carriers, true).equals(expected));
+            spinUntil(() -> services.of(HEAVY).sample().equals(new VirtualThreads.Sample(carriers, carriers + 20)));
+            spinUntil(() -> services.of(LIGHT).sample().equals(new VirtualThreads.Sample(0, 1)));
+            JvmThreads jvm = new JvmThreads();
+            spinUntil(() -> jvm.read().activeCarriers() == carriers);
+            spinUntil(() -> services.read(Set.of(HEAVY), jvm.read())
+                            .getOrDefault(HEAVY, Reading.IDLE)
+                            .cpu()
+                    > 0);
         } finally {
             end.complete(null);
         }
-        spinUntil(() -> services.read(carriers, true).isEmpty());
+        spinUntil(() -> services.of(HEAVY).sample().runnable() == 0);
     }
 
     private static void spinUntil(BooleanSupplier condition) {

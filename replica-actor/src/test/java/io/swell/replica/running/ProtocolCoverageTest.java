@@ -23,6 +23,7 @@ final class ProtocolCoverageTest {
                         HostCommand.ReconfigureReplica.class,
                         HostCommand.StopReplica.class,
                         HostCommand.CountRequests.class,
+                        HostCommand.SetSlots.class,
                         HostCommand.CheckHandlers.class,
                         HostCommand.ReportReceived.class,
                         HostCommand.Local.class);

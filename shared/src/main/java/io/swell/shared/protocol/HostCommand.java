@@ -21,7 +21,23 @@ public sealed interface HostCommand {
      */
     record IntroduceController(Term term, ActorRef<ControllerCommand> controller) implements HostCommand, WireMessage {}
 
-    record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec) implements HostCommand, WireMessage {}
+    /** {@code measuredSlots} are the first of {@link SetSlots}; 0 for a fixed {@code max-ongoing-requests}. */
+    record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots)
+            implements HostCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public StartReplica {}
+
+        public StartReplica(Term term, ReplicaId replica, ReplicaSpec spec) {
+            this(term, replica, spec, 0);
+        }
+    }
+
+    /**
+     * The deployment's replicas with {@code max-ongoing-requests = auto} take so many requests from now on. Only for a host that reports
+     * another number, and so never for one of version 0.4.
+     */
+    record SetSlots(Term term, DeploymentId deployment, int slots) implements HostCommand, WireMessage {}
 
     /**
      * Finish running requests, and accept no new ones.

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol.hosts;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 
@@ -11,15 +12,58 @@ import java.util.List;
  * @param usedUp whether it has used nearly all, or the threads of its replicas have waited for one
  * @param heapMib in use, garbage included
  * @param deployments those that used most, heaviest first
+ * @param heapFill share of the heap that further calls cannot use, from 0 to 1; 0 from a host of version 0.4
  */
 public record HostUse(
-        double processors, double cpu, boolean usedUp, int heapMib, int maxHeapMib, List<Share> deployments) {
+        double processors,
+        double cpu,
+        boolean usedUp,
+        int heapMib,
+        int maxHeapMib,
+        List<Share> deployments,
+        double heapFill) {
+
+    /** The weight of each second's reading in the means. */
+    public static final double READING_WEIGHT = 0.3;
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public HostUse {}
+
+    /** Of a host whose heap is not measured. */
+    public HostUse(
+            double processors, double cpu, boolean usedUp, int heapMib, int maxHeapMib, List<Share> deployments) {
+        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, 0);
+    }
+
+    public HostUse withHeapFill(double share) {
+        return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, share);
+    }
 
     /**
-     * The part of one deployment: what ran on its own threads.
+     * The part of one deployment. The last three values are 0 from a host of version 0.4.
      *
      * @param starved whether it used much of the process's time, and its threads still waited for a processor
      * @param slotLimit most requests that the host begins at once; 0 without a limit
+     * @param calls that ran in its replicas, averaged like {@code cpu}
+     * @param waitingForCpu of those
+     * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
      */
-    public record Share(DeploymentId deployment, int replicas, double cpu, boolean starved, int slotLimit) {}
+    public record Share(
+            DeploymentId deployment,
+            int replicas,
+            double cpu,
+            boolean starved,
+            int slotLimit,
+            double calls,
+            double waitingForCpu,
+            int measuredSlots) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Share {}
+
+        /** Without calls. */
+        public Share(DeploymentId deployment, int replicas, double cpu, boolean starved, int slotLimit) {
+            this(deployment, replicas, cpu, starved, slotLimit, 0, 0, 0);
+        }
+    }
 }
