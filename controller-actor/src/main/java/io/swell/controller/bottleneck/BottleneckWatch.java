@@ -130,6 +130,14 @@ public final class BottleneckWatch {
         windows.interrupt();
     }
 
+    /** A {@link SlotTrial} changes the concurrency. What it shows holds for one replica, and says nothing about more of them. */
+    public void standBack() {
+        windows.interrupt();
+        windows.keepNewest();
+        finding = null;
+        doubt = null;
+    }
+
     /** The bottleneck that the deployment has now. */
     public Optional<Finding> finding() {
         return Optional.ofNullable(finding);

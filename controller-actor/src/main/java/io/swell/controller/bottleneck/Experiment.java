@@ -46,11 +46,10 @@ final class Experiment {
 
     private @Nullable Finding proof;
 
-    /** Since the present step took effect, and its part since the last comparison. */
-    private Window step = Window.EMPTY;
+    private LimitStep step;
 
+    /** The part of the step since the last comparison. */
     private Window recent = Window.EMPTY;
-    private double settledSeconds;
 
     /** The latest time without a queue. */
     private Window calm = Window.EMPTY;
@@ -76,6 +75,7 @@ final class Experiment {
         this.reference = present;
         this.enough = (int) Math.ceil(present.atOnce() / slots);
         this.limit = Math.max(this.least, Math.min(firstCut(present, slots), (int) Math.ceil(knee / slots)));
+        this.step = new LimitStep((double) limit * slots);
     }
 
     /** The replicas that leave two thirds of the busy slots: a smaller step would drown in noise. */
@@ -125,10 +125,10 @@ final class Experiment {
                 awaiting = Window.EMPTY;
             }
         }
-        if (isOver || !hasSettled(window, replicas)) {
+        boolean awaitsReplicas = phase == Limit.Phase.MORE ? replicas <= enough : replicas < limit;
+        if (isOver || !step.add(window, awaitsReplicas, reference.work())) {
             return;
         }
-        step = step.plus(window);
         recent = recent.plus(window);
 
         switch (phase) {
@@ -138,23 +138,12 @@ final class Experiment {
         }
     }
 
-    /** Windows count once the replicas have started or drained, and the requests of the time before have ended. */
-    private boolean hasSettled(Window window, int replicas) {
-        boolean awaitsReplicas = phase == Limit.Phase.MORE ? replicas <= enough : replicas < limit;
-        if (window.hasQueue() && (awaitsReplicas || window.atOnce() > 1.1 * limit * slots)) {
-            settledSeconds = 0;
-            return false;
-        }
-        boolean hasSettled = settledSeconds >= Math.max(1, reference.work());
-        settledSeconds += window.seconds();
-        return hasSettled;
-    }
-
     private void judgeFewer(double pauseSeconds) {
-        boolean isComplete = step.has(Math.max(STEP_SECONDS, pauseSeconds), STEP_ANSWERS);
-        if (!step.hasQueue()) {
+        boolean isComplete = step.measured().has(Math.max(STEP_SECONDS, pauseSeconds), STEP_ANSWERS);
+        if (!step.measured().hasQueue()) {
             isOver = isComplete; // nothing was taken from the requests, so nothing is learned
-        } else if (step.fellBelow(0.9, reference) || (isComplete && step.rate() < tolerated() * reference.rate())) {
+        } else if (step.measured().fellBelow(0.9, reference)
+                || (isComplete && step.measured().rate() < tolerated() * reference.rate())) {
             answersFell();
         } else if (isComplete) {
             answersStayed();
@@ -162,7 +151,7 @@ final class Experiment {
     }
 
     private double tolerated() {
-        return 1 - Math.max(0.04, 2 * step.noise(reference));
+        return 1 - Math.max(0.04, 2 * step.measured().noise(reference));
     }
 
     private void answersFell() {
@@ -177,11 +166,11 @@ final class Experiment {
     }
 
     private void answersStayed() {
-        if (proof == null || step.atOnce() < proof.fewer().atOnce()) {
-            proof = new Finding(step, proof == null ? reference : proof.more());
+        if (proof == null || step.measured().atOnce() < proof.fewer().atOnce()) {
+            proof = new Finding(step.measured(), proof == null ? reference : proof.more());
         }
-        if (reference.fellBelow(0.9, step)) {
-            reference = step; // the overload had cost answers
+        if (reference.fellBelow(0.9, step.measured())) {
+            reference = step.measured(); // the overload had cost answers
         }
         enough = limit;
         search();
@@ -200,10 +189,11 @@ final class Experiment {
     private void judgeHold(double pauseSeconds) {
         if (recent.has(STEP_SECONDS, STEP_ANSWERS)) {
             boolean hasChanged = !isLike(recent, reference);
-            if (recent.hasQueue() && (hasChanged || step.seconds() >= Math.max(HOLD_SECONDS, pauseSeconds))) {
+            if (recent.hasQueue()
+                    && (hasChanged || step.measured().seconds() >= Math.max(HOLD_SECONDS, pauseSeconds))) {
                 hasShifted |= hasChanged;
                 boolean hasRisen = hasChanged && recent.rate() > reference.rate();
-                reference = hasChanged ? recent : step;
+                reference = hasChanged ? recent : step.measured();
                 triedWithSuccess = false;
                 tryMore(hasRisen ? limit : Math.max(1, limit / 3));
             }
@@ -226,7 +216,8 @@ final class Experiment {
         }
         if (recent.gainedOver(reference)) {
             answersRose();
-        } else if (step.seconds() >= STEP_SECONDS * (1 << (hasShifted ? TRY_LENGTHS - 1 : tries % TRY_LENGTHS))) {
+        } else if (step.measured().seconds()
+                >= STEP_SECONDS * (1 << (hasShifted ? TRY_LENGTHS - 1 : tries % TRY_LENGTHS))) {
             tryFailed();
         }
         recent = Window.EMPTY;
@@ -253,8 +244,7 @@ final class Experiment {
     private void begin(Limit.Phase next, int replicas) {
         phase = next;
         limit = replicas;
-        step = Window.EMPTY;
+        step = new LimitStep((double) limit * slots);
         recent = Window.EMPTY;
-        settledSeconds = 0;
     }
 }

@@ -28,7 +28,7 @@ public record Totals(
         return queued >= Math.max(3, working / 2);
     }
 
-    boolean hasNewsSince(Totals earlier) {
+    public boolean hasNewsSince(Totals earlier) {
         return arrivals != earlier.arrivals || answers != earlier.answers || workedMicros != earlier.workedMicros;
     }
 }

@@ -18,7 +18,7 @@ public record Window(
 
     public static final Window EMPTY = new Window(0, 0, 0, 0, 0, 0, true);
 
-    static Window between(Totals from, Totals to, boolean isSaturated) {
+    public static Window between(Totals from, Totals to, boolean isSaturated) {
         return new Window(
                 (to.atMicros() - from.atMicros()) / 1e6,
                 to.arrivals() - from.arrivals(),
@@ -29,7 +29,7 @@ public record Window(
                 isSaturated);
     }
 
-    Window plus(Window other) {
+    public Window plus(Window other) {
         return new Window(
                 seconds + other.seconds,
                 arrivals + other.arrivals,
@@ -65,7 +65,7 @@ public record Window(
     }
 
     /** Whether more slots would have been used. */
-    boolean hasQueue() {
+    public boolean hasQueue() {
         return waitedSeconds > 0.1 * workedSeconds;
     }
 
@@ -74,8 +74,13 @@ public record Window(
         return answers >= leastAnswers && seconds >= Math.max(leastSeconds, 4 * work());
     }
 
+    /** Whether it has so many answers, and one for each request at the replicas. With fewer, {@link #work} says little. */
+    public boolean hasTurnedOver(int leastAnswers) {
+        return answers >= leastAnswers && answers >= atOnce();
+    }
+
     /** The relative standard error of a ratio of both windows' rates, if answers come at random. */
-    double noise(Window other) {
+    public double noise(Window other) {
         return Math.sqrt(1.0 / Math.max(1, answers) + 1.0 / Math.max(1, other.answers));
     }
 

@@ -72,6 +72,11 @@ final class Windows {
         start = null;
     }
 
+    /** Leaves nothing to compare with, but still something to show. */
+    void keepNewest() {
+        closed.subList(Math.min(1, closed.size()), closed.size()).clear();
+    }
+
     void clear() {
         closed.clear();
     }
