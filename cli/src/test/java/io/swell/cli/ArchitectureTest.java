@@ -35,6 +35,7 @@ class ArchitectureTest {
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
                 "io.swell.controller.bottleneck",
+                "io.swell.controller.slots",
                 "io.swell.controller.nodes",
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",

@@ -10,13 +10,14 @@ import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The configuration of one deployment.
  *
  * @param handler class name of the handler's factory; empty when the handler is registered in code
  * @param handlerConfig HOCON for the factory, as text
- * @param maxOngoingRequests most requests that a replica serves at once
+ * @param maxOngoingRequests most requests that a replica serves at once; with {@code measuresSlots}, the upper bound
  * @param maxQueuedRequests most requests that wait at a handle; -1 for no limit
  * @param resources that each replica needs of its host
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param hosted false for a scale target, of which Swell only decides the size
  * @param drainAwaitsCalls whether a downscale or update lets each call run until its own timeout; false if the user has set
  *     {@code graceful-shutdown-timeout} or {@code longest-job}
+ * @param measuresSlots whether {@code max-ongoing-requests} is {@code auto}
  */
 public record DeploymentConfig(
         DeploymentId id,
@@ -40,9 +42,18 @@ public record DeploymentConfig(
         @JsonUnwrapped RoutingConfig routing,
         AutoscalingConfig autoscaling,
         boolean hosted,
-        @JsonIgnore boolean drainAwaitsCalls) {
+        @JsonIgnore boolean drainAwaitsCalls,
+        @JsonIgnore boolean measuresSlots) {
 
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
+
+    /** Empty for {@code auto}. */
+    private static final ValueType<OptionalInt> SLOTS = new ValueType<>(
+            "must be a whole number or auto",
+            OptionalInt.of(1),
+            value -> String.valueOf(value.unwrapped()).strip().equalsIgnoreCase("auto")
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(ValueType.WHOLE_NUMBER.parse().apply(value)));
 
     public DeploymentConfig {
         Require rules = new Require()
@@ -62,7 +73,19 @@ public record DeploymentConfig(
                         "must be at least batch.max-size (" + size + "), or no batch can fill",
                         maxOngoingRequests,
                         "batch.max-size"));
-        rules.orThrow();
+        rules.that(
+                        !measuresSlots || routing.batch().maxSize().isEmpty(),
+                        "max-ongoing-requests",
+                        "must be a number beside batch.max-size, such as twice that size",
+                        "auto",
+                        "batch.max-size")
+                .that(
+                        !measuresSlots || hosted,
+                        "max-ongoing-requests",
+                        "must be a number for a scale target, whose CPU use Swell cannot see",
+                        "auto",
+                        "hosted")
+                .orThrow();
     }
 
     /** A deployment whose {@code gracefulShutdownTimeout} is exact, unless it is the default. */
@@ -90,7 +113,8 @@ public record DeploymentConfig(
                 routing,
                 autoscaling,
                 hosted,
-                gracefulShutdownTimeout.equals(DEFAULT_GRACE));
+                gracefulShutdownTimeout.equals(DEFAULT_GRACE),
+                false);
     }
 
     /** A hosted deployment with the default routing. */
@@ -154,7 +178,8 @@ public record DeploymentConfig(
                 routing,
                 autoscaling,
                 hosted,
-                drainAwaitsCalls);
+                drainAwaitsCalls,
+                measuresSlots);
     }
 
     /** The same with another policy. */
@@ -176,7 +201,8 @@ public record DeploymentConfig(
                 routing,
                 other,
                 hosted,
-                drainAwaitsCalls);
+                drainAwaitsCalls,
+                measuresSlots);
     }
 
     /**
@@ -193,11 +219,14 @@ public record DeploymentConfig(
         Duration grace = section.duration("graceful-shutdown-timeout");
         // The value counts too, since a user's library may have a reference.conf of its own.
         boolean isGraceUnset = section.isFromReference("graceful-shutdown-timeout") && grace.equals(DEFAULT_GRACE);
+        OptionalInt slots = section.read("max-ongoing-requests", SLOTS);
+        int bound = section.wholeNumber("max-auto-requests");
+        section.require(bound >= 1, "max-auto-requests", "must be at least 1");
         return section.build(() -> new DeploymentConfig(
                 id,
                 section.text("handler"),
                 section.section("handler-config").freeForm().render(ConfigRenderOptions.concise()),
-                section.wholeNumber("max-ongoing-requests"),
+                slots.orElse(Math.max(1, bound)),
                 section.wholeNumber("max-queued-requests"),
                 resources,
                 grace,
@@ -205,6 +234,7 @@ public record DeploymentConfig(
                 routing,
                 autoscaling,
                 section.read("hosted", ValueType.TRUTH),
-                isGraceUnset));
+                isGraceUnset,
+                slots.isEmpty()));
     }
 }

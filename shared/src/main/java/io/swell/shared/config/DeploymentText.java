@@ -216,6 +216,10 @@ public final class DeploymentText {
         if (config.drainAwaitsCalls()) {
             values.remove("graceful-shutdown-timeout"); // once it is written, even the default value is exact
         }
+        if (config.measuresSlots()) {
+            values.put("max-ongoing-requests", "auto");
+            values.put("max-auto-requests", config.maxOngoingRequests());
+        }
         values.put("handler-config", parse(config.handlerConfig()).unwrapped());
         return values;
     }

@@ -163,7 +163,8 @@ final class DeploymentsReader {
                 first(config.routing()),
                 first(config.autoscaling()),
                 config.hosted(),
-                config.drainAwaitsCalls());
+                config.drainAwaitsCalls(),
+                config.measuresSlots());
     }
 
     @SuppressWarnings("unchecked") // equal parts have the same type

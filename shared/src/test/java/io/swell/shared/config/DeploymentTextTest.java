@@ -49,9 +49,10 @@ class DeploymentTextTest {
         List<String> forgotten = new ArrayList<>();
         Config defaults = ConfigFactory.defaultReference().getConfig("swell.deployment-defaults");
         for (String key : keys("", defaults.root())) {
-            DeploymentConfig plain = read("autoscaling {}");
+            String base = "autoscaling {}\n" + (key.equals("max-auto-requests") ? "max-ongoing-requests = auto\n" : "");
+            DeploymentConfig plain = read(base);
             DeploymentConfig changed = otherValues(key).stream()
-                    .map(value -> readIfValid("autoscaling {}\n" + key + " = " + value))
+                    .map(value -> readIfValid(base + key + " = " + value))
                     .flatMap(Optional::stream)
                     .filter(config -> !config.equals(plain))
                     .findFirst()

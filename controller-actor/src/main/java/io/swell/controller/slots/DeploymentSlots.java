@@ -1,0 +1,197 @@
+package io.swell.controller.slots;
+
+import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.bottleneck.Window;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Knows how many calls one deployment's replicas can take, and how much of their CPU they use. One thread only. */
+public final class DeploymentSlots {
+
+    /** Share of its reserved CPU at which a replica is full. */
+    private static final double FULL_CPU = 0.9;
+
+    /** CPU use beyond this for each running call is a replica's own work, which more replicas would only multiply. */
+    private static final double MOST_CPU_PER_CALL = 4;
+
+    private static final long SHORTEST_WINDOW_MICROS = 900_000;
+
+    /** Long calls cause no load reports. */
+    private static final long LONGEST_WINDOW_MICROS = 2_500_000;
+
+    /** Within this time, hosts report their use unless they are of version 0.4, and callers use new slots. */
+    private static final double REPORT_SECONDS = 5;
+
+    /** Begins a saved state: "slo" and the number of its format. */
+    private static final int FORMAT = 0x736c6f01;
+
+    private final SlotConfig config;
+    private final CallProfile profile = new CallProfile();
+
+    /** Null for a fixed number. */
+    private final @Nullable MeasuredSlots measured;
+
+    private CallUse use = CallUse.NONE;
+    private @Nullable Totals last;
+    private double unmeasuredSeconds;
+
+    /** For how long calls have waited beside free slots, as for their key or for a host that protects its CPU. */
+    private double passedOverSeconds;
+
+    private boolean clearsQueue;
+
+    public DeploymentSlots(SlotConfig config) {
+        this.config = config;
+        this.measured = config.isMeasured() ? new MeasuredSlots(config.most()) : null;
+    }
+
+    public SlotConfig config() {
+        return config;
+    }
+
+    public CallProfile profile() {
+        return profile;
+    }
+
+    public CallUse use() {
+        return use;
+    }
+
+    /** Takes in what the hosts have measured. */
+    public void setUse(CallUse latest) {
+        use = latest;
+        if (measured != null && !profile.isMeasured()) {
+            measured.adopt(latest.measuredSlots());
+        }
+    }
+
+    /**
+     * Takes in the totals before a decision.
+     *
+     * @param mayChange false while the concurrency is limited or tested in another way
+     */
+    public void watch(Totals now, boolean mayChange) {
+        Totals before = last;
+        if (before == null
+                || (before.working() == 0
+                        && now.atMicros() - before.atMicros() > 2 * LONGEST_WINDOW_MICROS
+                        && now.queued() > 0)) {
+            last = now;
+        } else if (now.atMicros() - before.atMicros()
+                >= (now.hasNewsSince(before) ? SHORTEST_WINDOW_MICROS : LONGEST_WINDOW_MICROS)) {
+            last = now;
+            Window window = Window.between(before, now, before.queued() > 0 && isFull(now));
+            profile.add(window, use);
+            passedOverSeconds = window.hasQueue() && !isFull(now) ? passedOverSeconds + window.seconds() : 0;
+            if (measured != null && now.replicas() > 0) {
+                measure(measured, window, now, mayChange);
+                // The slots are at work on the queue as long as that would be gone within half a minute.
+                clearsQueue &=
+                        before.queued() > 0 && (before.queued() - now.queued()) * 30 > now.queued() * window.seconds();
+            }
+        }
+        clearsQueue |= measured != null
+                && mayChange
+                && canMeasure()
+                && passedOverSeconds < REPORT_SECONDS
+                && measured.isUnsettled();
+    }
+
+    private boolean isFull(Totals now) {
+        return now.queued() > 0 && now.working() >= 0.8 * present() * now.replicas();
+    }
+
+    private void measure(MeasuredSlots slots, Window window, Totals now, boolean mayChange) {
+        if (!profile.isMeasured()) {
+            unmeasuredSeconds += window.isSaturated() ? window.seconds() : 0;
+        } else if (mayChange) {
+            if (profile.isMature() || use.cpu() > config.cpu() / 4) {
+                slots.fitCpu(fitting());
+            }
+            slots.watch(window, now.replicas(), use.heapFill());
+        }
+    }
+
+    private boolean canMeasure() {
+        return profile.isMeasured() || unmeasuredSeconds < REPORT_SECONDS;
+    }
+
+    /** The totals lack the load of a process that does not report. */
+    public void interrupt() {
+        last = null;
+        clearsQueue = false;
+    }
+
+    /** When to watch again though no report comes. */
+    public long dueMicros(long nowMicros) {
+        return measured != null && last != null && last.queued() > 0
+                ? nowMicros + LONGEST_WINDOW_MICROS
+                : Long.MAX_VALUE;
+    }
+
+    /** The calls that a replica takes now. */
+    public int present() {
+        return measured == null ? config.most() : measured.present();
+    }
+
+    /** The calls that a replica would take if they came. Replicas and nodes are planned with this number. */
+    public int reach() {
+        return measured != null && canMeasure() ? measured.reach() : present();
+    }
+
+    /** The slots that suit the CPU use of its calls, without any bound. */
+    public int fitting() {
+        return profile.slotsFor(config.cpu() > 0 ? config.cpu() : 1);
+    }
+
+    public SlotLimit limit() {
+        return measured == null ? SlotLimit.FIXED : measured.limit();
+    }
+
+    public boolean isOnTrial() {
+        return measured != null && measured.isOnTrial();
+    }
+
+    /** Whether more slots may clear the queue, or are clearing it. It is then no reason for more replicas. */
+    public boolean clearsQueue() {
+        return clearsQueue;
+    }
+
+    /** The replicas that so many running calls fill: their slots or their CPU, whichever is fuller. */
+    public double busyReplicas(double calls) {
+        return Math.max(calls / reach(), busyByCpu(calls));
+    }
+
+    /** The same by their CPU alone. */
+    public double busyByCpu(double calls) {
+        return config.cpu() == 0
+                ? 0
+                : Math.min(use.cpu(), MOST_CPU_PER_CALL * Math.max(1, config.cpu()) * calls)
+                        / (FULL_CPU * config.cpu());
+    }
+
+    /** Puts what was measured in front of a policy's state. */
+    public byte[] saveWith(byte[] policy) {
+        if (measured == null) {
+            return policy;
+        }
+        ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + MeasuredSlots.SAVED_BYTES + policy.length)
+                .putInt(FORMAT);
+        measured.save(out);
+        return out.put(policy).array();
+    }
+
+    /** Continues from the result of {@link #saveWith}, and returns the policy's state. */
+    public byte[] restoreFrom(byte[] saved) {
+        int own = Integer.BYTES + MeasuredSlots.SAVED_BYTES;
+        ByteBuffer in = ByteBuffer.wrap(saved);
+        if (saved.length < own || in.getInt() != FORMAT) {
+            return saved;
+        }
+        if (measured != null) {
+            measured.restore(in);
+        }
+        return Arrays.copyOfRange(saved, own, saved.length);
+    }
+}

@@ -1,0 +1,18 @@
+package io.swell.controller.slots;
+
+/** What keeps a replica from taking more calls. */
+public enum SlotLimit {
+
+    /** A written {@code max-ongoing-requests}. */
+    FIXED,
+
+    /** {@code max-auto-requests}. */
+    BOUND,
+
+    CPU,
+
+    /** More calls only wait for each other. */
+    CONTENTION,
+
+    HEAP
+}

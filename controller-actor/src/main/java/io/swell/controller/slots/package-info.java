@@ -1,0 +1,5 @@
+/** Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.slots.MeasuredSlots}. */
+@NullMarked
+package io.swell.controller.slots;
+
+import org.jspecify.annotations.NullMarked;
