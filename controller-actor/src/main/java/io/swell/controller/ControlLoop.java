@@ -38,6 +38,7 @@ public final class ControlLoop {
     private final SavedTexts memory;
     private final NodeOrders nodes;
     private final RoutePublisher routes;
+    private final SlotOrders slots;
     private final PayloadChannel channel;
     private final LongSupplier wallMillis;
     private final Logger log;
@@ -59,6 +60,7 @@ public final class ControlLoop {
         this.memory = memory;
         this.nodes = nodes;
         this.routes = routes;
+        this.slots = new SlotOrders(state, routes, channel);
         this.wallMillis = wallMillis;
         this.log = log;
     }
@@ -80,7 +82,9 @@ public final class ControlLoop {
         autoscaler.wallTime(wallMillis.getAsLong() - Math.floorDiv(nowMicros, 1_000), nowMicros);
         if (fleet.isComplete()) {
             deployer.adoptOnce(nowMicros);
+            slots.read(nowMicros);
             decide(nowMicros);
+            slots.send();
             memory.writeTargets();
             autoscaler.takePolicyStates(nowMicros).forEach(memory::save);
             nodes.settle(nowMicros);
@@ -121,7 +125,12 @@ public final class ControlLoop {
                     .config(start.replica().deployment(), start.template().version());
             if (config != null) {
                 channel.send(
-                        new HostCommand.StartReplica(state.term(), start.replica(), DeployedSpecs.spec(config)), host);
+                        new HostCommand.StartReplica(
+                                state.term(),
+                                start.replica(),
+                                DeployedSpecs.spec(config),
+                                config.measuresSlots() ? slots.of(config.id()) : 0),
+                        host);
             }
         } else if (operation instanceof ReplicaOperation.Reconfigure order) {
             DeploymentConfig config = state.specs().config(order.replica().deployment());

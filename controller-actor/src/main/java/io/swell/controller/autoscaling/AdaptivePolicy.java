@@ -2,6 +2,7 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
+import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private static final double IDLE_STEP_SECONDS = 5;
 
     private static final double LONGEST_IDLE_SECONDS = 3_600;
+
+    private final WeightedLoad weighted = new WeightedLoad();
+
+    /** Null outside of a controller. */
+    private @Nullable DeploymentSlots replicaSlots;
+
+    /** Whether CPU use or measured slots have changed the load that the sizing knows. */
+    private boolean isWeighted;
 
     private @Nullable AdaptiveSizing sizing;
     private @Nullable AutoscalingConfig config;
@@ -41,7 +50,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     @Override
     public void watch(AutoscalingContext context) {
         AdaptiveSizing its = sizing;
-        if (its == null || slots != context.slots() || !context.config().equals(config)) {
+        if (its == null || slots != unit(context) || !context.config().equals(config)) {
             begin(context);
         } else if (!hasNews(context)) {
             return;
@@ -51,6 +60,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
             observe(its, context);
             remember(context);
         }
+    }
+
+    void weighBy(DeploymentSlots known) {
+        replicaSlots = known;
+    }
+
+    private int unit(AutoscalingContext context) {
+        return replicaSlots == null ? context.slots() : replicaSlots.config().first();
     }
 
     void nodeStart(double seconds, boolean isWaiting) {
@@ -71,7 +88,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     /** The first evaluation only reads where the counters stand. */
     private void begin(AutoscalingContext context) {
         config = context.config();
-        slots = context.slots();
+        slots = unit(context);
         sizing = sizing(config, slots, 1);
         if (restored != null && sizing.restore(restored)) {
             sizing.continueFrom(Math.max(1, context.target()));
@@ -102,7 +119,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
         double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
         double waiting = Math.min(ongoing, (seenQueued + context.liveQueued()) / 2);
-        wanted = its.observe(new Interval(
+        Interval real = new Interval(
                 seconds,
                 waiting,
                 ongoing - waiting,
@@ -111,7 +128,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 (double) (context.counts().lateWaits() - seenLate),
                 context.liveQueued(),
                 context.running(),
-                context.target() > context.running()));
+                context.target() > context.running());
+        Interval interval = replicaSlots == null ? real : weighted.of(real, replicaSlots);
+        isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
+        wanted = its.observe(interval);
         hasLearned = true;
     }
 
@@ -177,6 +197,6 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         if (its == null || config == null) {
             return "";
         }
-        return its.sentence() + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
+        return its.sentence(isWeighted) + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
     }
 }

@@ -53,7 +53,7 @@ public final class AutoscalingContext {
         return config;
     }
 
-    /** Requests one replica serves at once: {@code max-ongoing-requests}. */
+    /** Requests one replica serves at once: {@code max-ongoing-requests}, or with {@code auto} the most that it can take. */
     public int slots() {
         return slots;
     }

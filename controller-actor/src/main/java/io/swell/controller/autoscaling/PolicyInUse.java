@@ -1,6 +1,7 @@
 package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
+import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.input.ShortText;
 import java.io.Serial;
@@ -99,6 +100,13 @@ public final class PolicyInUse {
     public void nodeStart(double seconds, boolean isWaiting) {
         if (policy instanceof AdaptivePolicy adaptive) {
             adaptive.nodeStart(seconds, isWaiting);
+        }
+    }
+
+    /** Lets the policy {@code adaptive} count CPU use and measured slots. */
+    public void weighBy(DeploymentSlots slots) {
+        if (policy instanceof AdaptivePolicy adaptive) {
+            adaptive.weighBy(slots);
         }
     }
 

@@ -8,12 +8,19 @@ import io.swell.controller.autoscaling.metric.RecordedMetrics;
 import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Reporters;
+import io.swell.controller.slots.CallUse;
+import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.ControllerSettings;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +43,8 @@ public final class Autoscaler {
     private final Budgets budgets = new Budgets();
 
     private final PolicyStates policyStates = new PolicyStates();
+    private final Set<DeploymentId> resized = new LinkedHashSet<>();
+    private Set<DeploymentId> inUse = Set.of();
     private long revision;
     private long wallOffsetMillis = UNKNOWN;
     private long distrustedBeforeMicros = Long.MIN_VALUE;
@@ -77,15 +86,24 @@ public final class Autoscaler {
      * Adds a deployment or changes its configuration. A new one whose policy cannot be used keeps the replicas it has,
      * and {@link DeploymentScaler#policyTrouble} says why.
      *
-     * @param slots requests one replica serves at once
      * @throws IllegalArgumentException if a known deployment is given a policy that cannot be used; nothing has changed
      *     then
      */
+    public void deploy(DeploymentConfig config, long nowMicros) {
+        deploy(config.id(), config.autoscaling(), SlotConfig.of(config), nowMicros);
+    }
+
+    /** The same for replicas with so many slots, whose CPU use does not count. */
     public void deploy(DeploymentId deployment, AutoscalingConfig config, int slots, long nowMicros) {
-        Scaled scaled = deployments.deploy(deployment, config, slots, nowMicros);
+        deploy(deployment, config, SlotConfig.fixed(slots), nowMicros);
+    }
+
+    private void deploy(DeploymentId deployment, AutoscalingConfig config, SlotConfig size, long nowMicros) {
+        Scaled scaled = deployments.deploy(deployment, config, size.first(), nowMicros);
+        scaled.state.resize(size);
         revision++;
         scaled.metrics = scaled.state.policy().isCustom() ? metrics.of(deployment) : RecordedMetrics.NONE;
-        scaled.keeper = scaled.state.policy().remembers() ? new PolicyStates.Keeper(scaled.state) : null;
+        scaled.keeper = scaled.state.remembers() ? new PolicyStates.Keeper(scaled.state) : null;
         if (wallOffsetMillis != UNKNOWN) {
             scaled.state.wallTime(wallOffsetMillis, nowMicros);
         }
@@ -172,6 +190,36 @@ public final class Autoscaler {
         return true;
     }
 
+    /** Takes in what the hosts have measured. It counts from each deployment's next decision on. */
+    public void observeUse(Map<DeploymentId, CallUse> uses) {
+        inUse.forEach(deployment -> setUse(deployment, CallUse.NONE));
+        uses.forEach(this::setUse);
+        inUse = uses.keySet();
+    }
+
+    private void setUse(DeploymentId deployment, CallUse use) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled != null) {
+            scaled.state.slots().setUse(use);
+            noteSlots(scaled);
+        }
+    }
+
+    private void noteSlots(Scaled scaled) {
+        DeploymentSlots slots = scaled.state.slots();
+        if (slots.config().isMeasured() && scaled.slots != slots.present()) {
+            resized.add(scaled.state.id());
+        }
+        scaled.slots = slots.present();
+    }
+
+    /** The deployments whose measured slots have changed since the last call. */
+    public List<DeploymentId> takeResized() {
+        List<DeploymentId> taken = List.copyOf(resized);
+        resized.clear();
+        return taken;
+    }
+
     private void touchIfCustom(DeploymentId deployment) {
         Scaled scaled = deployments.find(deployment);
         if (scaled != null && scaled.state.policy().isCustom()) {
@@ -193,7 +241,8 @@ public final class Autoscaler {
         long oldestReportMicros = load.oldestReportMicros(nowMicros);
         List<Change> changes = new ArrayList<>();
         for (Scaled next = deployments.next(); next != null; next = deployments.next()) {
-            next.state.watchBottleneck(next.load, next.running, nowMicros);
+            next.state.watchCalls(next.load, next.running, nowMicros);
+            noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));
             if (decision.changesTarget()) {
                 changes.add(new Change(next.state.id(), decision));

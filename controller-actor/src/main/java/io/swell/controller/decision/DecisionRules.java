@@ -29,6 +29,10 @@ record DecisionRules(
                 new ReplicaSchedule(config));
     }
 
+    DecisionRules withSlots(int other) {
+        return other == slots ? this : new DecisionRules(config, other, intervalMicros, factors, bounds, schedule);
+    }
+
     DecisionRules within(ReplicaBounds other) {
         return new DecisionRules(config, slots, intervalMicros, factors, other, schedule);
     }

@@ -7,6 +7,9 @@ import io.swell.controller.bottleneck.Totals;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.slots.SlotLimit;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.id.DeploymentId;
@@ -33,6 +36,7 @@ public final class DeploymentScaler {
     private final BottleneckWatch bottleneck = new BottleneckWatch();
 
     private DecisionRules rules;
+    private DeploymentSlots slots;
     private LookBackWindow window;
     private Memory memory;
     private int target;
@@ -50,6 +54,7 @@ public final class DeploymentScaler {
         this.id = id;
         this.rules = rules;
         this.policy = policy;
+        this.slots = new DeploymentSlots(SlotConfig.fixed(rules.slots()));
         this.historyLength = historyLength;
         this.overrides = new Overrides(rules);
         this.window = LookBackWindow.of(config);
@@ -67,9 +72,10 @@ public final class DeploymentScaler {
     }
 
     /** Notes the answers and their times, before a decision. */
-    void watchBottleneck(DeploymentLoad load, int running, long nowMicros) {
+    void watchCalls(DeploymentLoad load, int running, long nowMicros) {
         if (load.missingOngoing() > 0) {
             bottleneck.interrupt();
+            slots.interrupt();
             return;
         }
         Totals totals = new Totals(
@@ -82,7 +88,25 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
-        bottleneck.watch(totals, experimentTerms(running, nowMicros));
+        // Slots are tested before replicas, and never both together.
+        boolean isContended = slots.limit() == SlotLimit.CONTENTION;
+        slots.watch(totals, bottleneck.limit() == null);
+        if (slots.isOnTrial() && !(isContended && bottleneck.finding().isPresent())) {
+            bottleneck.standBack();
+        } else {
+            bottleneck.watch(
+                    totals, slots.isOnTrial() || slots.clearsQueue() ? null : experimentTerms(running, nowMicros));
+        }
+    }
+
+    /** How many calls its replicas can take. */
+    public DeploymentSlots slots() {
+        return slots;
+    }
+
+    /** What was measured stays, unless the replicas get another size. */
+    void resize(SlotConfig size) {
+        slots = size.equals(slots.config()) ? slots : new DeploymentSlots(size);
     }
 
     /** Null if replicas may not be taken away to find a bottleneck. */
@@ -92,7 +116,7 @@ public final class DeploymentScaler {
             return null;
         }
         return new BottleneckWatch.Terms(
-                rules.slots(),
+                slots.present(),
                 overrides.rulesAt(nowMicros).bounds().lower(),
                 queue.pauseMicros(rules.config()),
                 running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
@@ -118,6 +142,7 @@ public final class DeploymentScaler {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
         Decider decider = decider(now, seen, load);
         if (seen.coverage().hasReports()) {
+            policy.weighBy(slots);
             policy.watch(decider.context(load.ongoing()));
         }
         Evaluation decided = decider.decide();
@@ -134,6 +159,7 @@ public final class DeploymentScaler {
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
         dueMicros = Math.min(dueMicros, bottleneck.dueMicros(seen.nowMicros()));
+        dueMicros = Math.min(dueMicros, slots.dueMicros(seen.nowMicros()));
         if (budget == null) {
             return carryOut(decision);
         }
@@ -143,7 +169,7 @@ public final class DeploymentScaler {
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
-        return new Decider(now, policy, seen, load, memory).within(queue, sinceChange);
+        return new Decider(now.withSlots(slots.reach()), policy, seen, load, memory).within(queue, sinceChange);
     }
 
     /** The limits of its queue or scale target. */
@@ -243,16 +269,16 @@ public final class DeploymentScaler {
      *
      * @throws IllegalArgumentException if the configured policy is not known; nothing has changed then
      */
-    void reconfigure(AutoscalingConfig changed, int slots, long nowMicros) {
+    void reconfigure(AutoscalingConfig changed, int firstSlots, long nowMicros) {
         AutoscalingConfig before = rules.config();
-        if (changed.equals(before) && slots == rules.slots()) {
+        if (changed.equals(before) && firstSlots == rules.slots()) {
             return;
         }
         if (!changed.policy().equals(before.policy())) {
             policy.change(changed.policy());
         }
         window = window.seenThrough(LookBackWindow.of(changed));
-        rules = DecisionRules.of(changed, slots, rules.intervalMicros());
+        rules = DecisionRules.of(changed, firstSlots, rules.intervalMicros());
         overrides.reconfigure(rules);
         boolean wasOverridden = (before.overlays().recommendOnly()
                         && !changed.overlays().recommendOnly())
@@ -347,7 +373,19 @@ public final class DeploymentScaler {
 
     /** Passes a saved state to its policy, and returns whether it can continue from it; if not, it starts without one. */
     public boolean restore(byte[] state, long nowMicros) {
-        return policy.restore(state, rules.config(), rules.slots(), nowMicros);
+        byte[] ofPolicy = slots.restoreFrom(state);
+        boolean hasOnlySlots = ofPolicy.length == 0 && state.length > 0;
+        return hasOnlySlots || policy.restore(ofPolicy, rules.config(), rules.slots(), nowMicros);
+    }
+
+    /** Whether it learns something that the next controller continues from. */
+    boolean remembers() {
+        return policy.remembers() || slots.config().isMeasured();
+    }
+
+    /** For {@link #restore}; empty if there is nothing to save. */
+    Optional<byte[]> state(long nowMicros) {
+        return (policy.remembers() ? policy.state(nowMicros) : Optional.of(new byte[0])).map(slots::saveWith);
     }
 
     long lookBackMicros() {

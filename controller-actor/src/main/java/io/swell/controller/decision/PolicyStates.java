@@ -74,7 +74,6 @@ final class PolicyStates {
             keeper.isDue = false;
             DeploymentScaler deployment = keeper.deployment;
             deployment
-                    .policy()
                     .state(nowMicros)
                     .filter(keeper::isNews)
                     .ifPresent(state -> changed.add(

@@ -50,6 +50,7 @@ final class ScaledDeployments {
         PolicyStates.@Nullable Keeper keeper;
 
         int running;
+        int slots;
         private boolean isDirty;
         /** Null without a budget. */
         @Nullable

@@ -61,7 +61,7 @@ public final class Deployer {
     public void deployAll(long nowMicros) {
         List<DeploymentId> notRestored = new ArrayList<>();
         for (DeploymentConfig config : specs.all()) {
-            autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), nowMicros);
+            autoscaler.deploy(config, nowMicros);
             memory.target(config.id()).ifPresent(saved -> {
                 autoscaler.adopt(config.id(), saved.target());
                 autoscaler.order(config.id(), saved.order(), nowMicros);
@@ -162,7 +162,7 @@ public final class Deployer {
     void deploy(DeploymentConfig config, AppliedStatus status, long nowMicros) {
         DeploymentId id = config.id();
         DeploymentConfig before = specs.config(id);
-        autoscaler.deploy(id, config.autoscaling(), config.maxOngoingRequests(), nowMicros);
+        autoscaler.deploy(config, nowMicros);
         specs.put(config, status);
         fleet.endTrial(id);
         fleet.deploy(id, specs.template(config));

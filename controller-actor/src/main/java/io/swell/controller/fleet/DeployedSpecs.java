@@ -130,13 +130,10 @@ public final class DeployedSpecs {
     }
 
     /** The same object for all deployments with equal limits. */
-    public RoutingLimits limits(DeploymentConfig config) {
+    public RoutingLimits limits(DeploymentConfig config, int slots) {
         return limits.computeIfAbsent(
                 new RoutingLimits(
-                        config.maxOngoingRequests(),
-                        config.maxQueuedRequests(),
-                        config.autoscaling().sloWait(),
-                        config.routing()),
+                        slots, config.maxQueuedRequests(), config.autoscaling().sloWait(), config.routing()),
                 first -> first);
     }
 
@@ -158,7 +155,7 @@ public final class DeployedSpecs {
                 "\n",
                 config.handler(),
                 handlerConfig,
-                Integer.toString(config.maxOngoingRequests()),
+                (config.measuresSlots() ? "auto " : "") + config.maxOngoingRequests(),
                 new java.util.TreeMap<>(config.resources().amounts()).toString(),
                 config.gracefulShutdownTimeout()
                         + batch(config)

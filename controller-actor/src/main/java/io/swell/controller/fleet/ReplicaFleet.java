@@ -13,6 +13,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -165,16 +166,16 @@ public final class ReplicaFleet {
         }
     }
 
-    /** Processors that deployments use, as their hosts have measured; those that use little are missing. */
-    public Map<DeploymentId, Double> measuredCpu() {
-        Map<DeploymentId, Double> cpu = new HashMap<>();
+    /** What the reachable hosts have measured. */
+    public Map<ProcessId, HostUse> uses() {
+        Map<ProcessId, HostUse> uses = new LinkedHashMap<>();
         for (Host host : hosts.all()) {
             HostUse use = host.use();
-            if (use != null) {
-                use.deployments().forEach(share -> cpu.merge(share.deployment(), share.cpu(), Double::sum));
+            if (use != null && host.isReachable()) {
+                uses.put(host.id(), use);
             }
         }
-        return cpu;
+        return uses;
     }
 
     /** Sets the node pools, before the first host reports. */

@@ -78,7 +78,7 @@ final class BacklogOutlook {
      *
      * @param replicas that run
      */
-    int mostReplicas(DeploymentConfig config, int replicas, long startMicros) {
+    int mostReplicas(DeploymentConfig config, int slotsEach, int replicas, long startMicros) {
         boolean isWorker = config.autoscaling().policy().equals(BacklogConfig.POLICY);
         if (waitedMicros == Long.MIN_VALUE
                 || ago(0).micros() - waitedMicros
@@ -96,8 +96,7 @@ final class BacklogOutlook {
         double start = Math.max(1, (double) startMicros / Times.SECOND);
         double rate = arrivalRate(service);
         double steady = rate * service;
-        double perReplica =
-                isWorker ? config.maxOngoingRequests() : config.autoscaling().targetOngoingRequests();
+        double perReplica = isWorker ? slotsEach : config.autoscaling().targetOngoingRequests();
         if (now.waiting() == 0) {
             boolean areLastOfBacklog = now.micros() - waitedMicros < (2 + 2 * service) * Times.SECOND;
             return WholeReplicas.up(Math.max(steady, areLastOfBacklog ? 0 : now.running()) / perReplica);
@@ -108,9 +107,7 @@ final class BacklogOutlook {
         }
         double slots = Math.max(steady, now.running()) + left * Math.min(1, service / start);
         // The policy of a worker has weighed its backlog by drain-within.
-        return isWorker
-                ? NO_LIMIT
-                : WholeReplicas.up(Math.max(steady / perReplica, slots / config.maxOngoingRequests()));
+        return isWorker ? NO_LIMIT : WholeReplicas.up(Math.max(steady / perReplica, slots / slotsEach));
     }
 
     /** In each part, so that a queue which has risen and fallen again does not pass. */

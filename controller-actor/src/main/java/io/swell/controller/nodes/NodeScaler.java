@@ -182,8 +182,7 @@ public final class NodeScaler {
     private ReplicaNeed need(DeploymentId id) {
         ReplicaNeed need = autoscaler.of(id).need();
         BottleneckWatch watch = autoscaler.of(id).bottleneck();
-        DeploymentConfig config = specs.config(id);
-        OptionalInt useful = config == null ? OptionalInt.empty() : watch.usefulReplicas(config.maxOngoingRequests());
+        OptionalInt useful = watch.usefulReplicas(autoscaler.of(id).slots().reach());
         if (useful.isEmpty()
                 || !Bottleneck.of(watch.finding(), fleet.processors(id))
                         .equals(Optional.of(Bottleneck.BEHIND_HANDLER))) {
@@ -213,7 +212,7 @@ public final class NodeScaler {
         if (outlook == null || need.replicas() <= running) {
             return need.replicas();
         }
-        int most = outlook.mostReplicas(config, running, startMicros(config));
+        int most = outlook.mostReplicas(config, autoscaler.of(id).slots().reach(), running, startMicros(config));
         return Math.min(need.replicas(), Math.max(Math.max(need.least(), running), most));
     }
 

@@ -76,7 +76,9 @@ final class NodesForLoad {
         AutoscalingConfig scaling = config.autoscaling();
         double offered = loads.computeIfAbsent(config.id(), first -> new OfferedConcurrency(sample))
                 .after(seconds, sample, patience(scaling).toMillis() / 1e3);
-        double busy = Math.min(scaling.maxReplicas(), Math.ceil(offered / config.maxOngoingRequests() - NO_LOAD));
+        double busy = Math.min(
+                scaling.maxReplicas(),
+                Math.ceil(autoscaler.of(config.id()).slots().busyReplicas(offered) - NO_LOAD));
         return Math.max(autoscaler.of(config.id()).need().least(), (int) busy);
     }
 

@@ -6,6 +6,7 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.Reservation;
 import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.slots.CallUse;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
@@ -81,7 +82,7 @@ final class QuietDeployments {
         revision = autoscaler.revision();
         double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
         double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
-        Map<DeploymentId, Double> measured = fleet.measuredCpu();
+        Map<DeploymentId, CallUse> measured = CallUse.of(fleet.uses().values());
         uses.keySet().retainAll(specs.ids());
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
@@ -89,14 +90,21 @@ final class QuietDeployments {
             Use use = uses.computeIfAbsent(id, first -> new Use(integral));
             double ongoing = (double) Math.max(0, integral - use.integralMicros) / Math.max(1, passedMicros);
             use.integralMicros = integral;
-            use.observe(used(config, ongoing, measured.getOrDefault(id, 0.0)), weight);
+            use.observe(
+                    used(
+                            config,
+                            ongoing,
+                            measured.getOrDefault(id, CallUse.NONE).cpu()),
+                    weight);
             fleet.reserve(id, mayShare(config, nowMicros) ? new Reservation(true, use.share) : Reservation.FULL);
         }
     }
 
     /** In replicas. Requests that wait for the first replica use nothing. */
     private double used(DeploymentConfig config, double ongoing, double cpu) {
-        double bySlots = ongoing == 0 || fleet.running(config.id()) == 0 ? 0 : ongoing / config.maxOngoingRequests();
+        double bySlots = ongoing == 0 || fleet.running(config.id()) == 0
+                ? 0
+                : ongoing / autoscaler.of(config.id()).slots().reach();
         return Math.max(bySlots, cpu / config.resources().amounts().getOrDefault("cpu", Double.POSITIVE_INFINITY));
     }
 

@@ -95,8 +95,8 @@ public final class Recall {
     /** Names of the policies that have a state, by the key of its map. */
     private static Map<String, String> withState(Collection<DeploymentConfig> deployed) {
         return deployed.stream()
-                .filter(config ->
-                        AutoscalingPolicy.remembers(config.autoscaling().policy()))
+                .filter(config -> config.measuresSlots()
+                        || AutoscalingPolicy.remembers(config.autoscaling().policy()))
                 .collect(Collectors.toMap(config -> Kind.POLICY.key(config.id().name()), config -> config.autoscaling()
                         .policy()));
     }

@@ -207,7 +207,7 @@ public final class StatusBoard {
                 deployment,
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
-                specs.limits(config),
+                specs.limits(config, autoscaler.of(deployment).slots().present()),
                 located(deployment));
     }
 

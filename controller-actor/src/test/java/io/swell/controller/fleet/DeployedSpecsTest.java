@@ -18,7 +18,7 @@ class DeployedSpecsTest {
     private final DeploymentConfig search = config("search", 5);
     private final DeployedSpecs specs = new DeployedSpecs(List.of(search), List.of(), Map.of());
     private final ReplicaTemplate template = specs.template(search);
-    private final RoutingLimits limits = specs.limits(search);
+    private final RoutingLimits limits = specs.limits(search, 5);
 
     @Test
     void equalDeploymentsShareTemplateAndLimits() {
@@ -26,7 +26,7 @@ class DeployedSpecsTest {
         specs.put(equal, APPLIED);
 
         assertThat(specs.template(equal)).isSameAs(template);
-        assertThat(specs.limits(equal)).isSameAs(limits);
+        assertThat(specs.limits(equal, 5)).isSameAs(limits);
     }
 
     @Test
@@ -45,7 +45,7 @@ class DeployedSpecsTest {
 
     private void assertCreatedAnew() {
         assertThat(specs.template(search)).isEqualTo(template).isNotSameAs(template);
-        assertThat(specs.limits(search)).isEqualTo(limits).isNotSameAs(limits);
+        assertThat(specs.limits(search, 5)).isEqualTo(limits).isNotSameAs(limits);
     }
 
     private static DeploymentConfig config(String name, int maxOngoingRequests) {

@@ -54,7 +54,7 @@ class BacklogOutlookTest {
                                 .withFallback(ConfigFactory.defaultReference()))
                 .deployments()
                 .get(0);
-        return outlook.mostReplicas(config, REPLICAS, Times.MINUTE);
+        return outlook.mostReplicas(config, config.maxOngoingRequests(), REPLICAS, Times.MINUTE);
     }
 
     @ParameterizedTest

@@ -194,17 +194,34 @@ public final class AdaptiveSizing {
      * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
      */
     public String sentence() {
+        return sentence(false);
+    }
+
+    /** The same, with the load in busy replicas if its slots are no requests. */
+    public String sentence(boolean inReplicas) {
         double level = isLimited ? smallReserve.slots() : followed.level();
         long reserve = Math.round(level)
                 - Math.round(isLimited ? smallReserve.load() : followed.peak().highest());
         String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
+        String basis = isLimited ? "load of the last 2 min" : peak;
+        String size = inReplicas
+                ? String.format(
+                        Locale.ROOT,
+                        "%.1f busy replicas, the %s%s",
+                        level / sizing.slots(),
+                        basis,
+                        reserve > 0 ? " plus a reserve" : "")
+                : String.format(
+                        Locale.ROOT,
+                        "%.0f concurrent %s, the %s%s",
+                        level,
+                        Math.round(level) == 1 ? "request" : "requests",
+                        basis,
+                        reserve > 0 ? " plus a reserve of " + reserve : "");
         return String.format(
                 Locale.ROOT,
-                "sized for %.0f concurrent %s, the %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
-                level,
-                Math.round(level) == 1 ? "request" : "requests",
-                isLimited ? "load of the last 2 min" : peak,
-                reserve > 0 ? " plus a reserve of " + reserve : "",
+                "sized for %s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
+                size,
                 coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
                 arrivals == 0 ? 0 : 100 * late / arrivals,

@@ -32,7 +32,7 @@ final class Demand {
 
     /** @param kept share of earlier observations that still counts */
     void observe(Interval interval, double kept) {
-        busySeconds = busySeconds * kept + interval.running() * interval.seconds();
+        busySeconds = busySeconds * kept + interval.running() / interval.weight() * interval.seconds();
         ended = ended * kept + interval.ended();
         if (ended > ENOUGH_ENDED) {
             serviceSeconds = Math.max(SHORTEST_SERVICE_SECONDS, busySeconds / ended);

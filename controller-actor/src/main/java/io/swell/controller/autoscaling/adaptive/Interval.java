@@ -13,6 +13,7 @@ package io.swell.controller.autoscaling.adaptive;
  * @param waitingNow requests that wait at the end of the interval
  * @param replicas replicas that serve at the end of the interval
  * @param isStarting whether further replicas are starting
+ * @param weight slots that a request takes; {@code waiting}, {@code running} and {@code waitingNow} are multiplied by it already
  */
 public record Interval(
         double seconds,
@@ -23,7 +24,8 @@ public record Interval(
         double late,
         double waitingNow,
         int replicas,
-        boolean isStarting) {
+        boolean isStarting,
+        double weight) {
 
     public Interval {
         if (!(seconds > 0)) {
@@ -36,6 +38,20 @@ public record Interval(
         late = countable(late);
         waitingNow = countable(waitingNow);
         replicas = Math.max(0, replicas);
+    }
+
+    /** Each request takes one slot. */
+    public Interval(
+            double seconds,
+            double waiting,
+            double running,
+            double arrivals,
+            double ended,
+            double late,
+            double waitingNow,
+            int replicas,
+            boolean isStarting) {
+        this(seconds, waiting, running, arrivals, ended, late, waitingNow, replicas, isStarting, 1);
     }
 
     private static double countable(double value) {

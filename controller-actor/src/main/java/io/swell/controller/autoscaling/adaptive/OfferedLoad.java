@@ -40,10 +40,12 @@ final class OfferedLoad {
         double seconds = interval.seconds();
         age += seconds;
         double kept = 1 - weight(seconds, SERVICE_MEMORY_SECONDS);
-        busySeconds = busySeconds * kept + interval.running() * seconds;
+        busySeconds = busySeconds * kept + interval.running() / interval.weight() * seconds;
         ended = ended * kept + interval.ended();
-        double offered =
-                interval.arrivals() / seconds * (ended > ENOUGH_ENDED ? busySeconds / ended : usualServiceSeconds);
+        double offered = interval.weight()
+                * interval.arrivals()
+                / seconds
+                * (ended > ENOUGH_ENDED ? busySeconds / ended : usualServiceSeconds);
         fast += (offered - fast) * weight(seconds, FAST_SECONDS);
         mean += (offered - mean) * weight(seconds, MEAN_SECONDS);
         meanOfMean += (mean - meanOfMean) * weight(seconds, TREND_SECONDS);
