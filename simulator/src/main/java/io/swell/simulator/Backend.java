@@ -3,13 +3,21 @@ package io.swell.simulator;
 import java.util.PriorityQueue;
 
 /**
- * Simulates something that all replicas share and that limits their throughput, such as a database. It works on some requests at a
+ * Simulates something that replicas share and that limits their throughput, such as a database. It works on some requests at a
  * time. Others wait for it in order of arrival, and keep their replica's slot meanwhile.
  *
  * @param capacity requests that it works on at a time
  * @param untilSeconds from then on it has no limit
+ * @param scope what has one of its own
  */
-public record Backend(int capacity, double untilSeconds) {
+public record Backend(int capacity, double untilSeconds, Scope scope) {
+
+    /** A database is one for the cluster, a connection pool one for each node, and a lock may be one for each replica. */
+    public enum Scope {
+        CLUSTER,
+        NODE,
+        REPLICA
+    }
 
     public static final Backend UNLIMITED = new Backend(Integer.MAX_VALUE, 0);
 
@@ -17,6 +25,11 @@ public record Backend(int capacity, double untilSeconds) {
         if (capacity < 1) {
             throw new IllegalArgumentException("capacity must be at least 1, was: " + capacity);
         }
+    }
+
+    /** One for all replicas. */
+    public Backend(int capacity, double untilSeconds) {
+        this(capacity, untilSeconds, Scope.CLUSTER);
     }
 
     /** One whose limit stays. */

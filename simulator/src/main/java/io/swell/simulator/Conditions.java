@@ -1,5 +1,7 @@
 package io.swell.simulator;
 
+import io.swell.controller.slots.SlotConfig;
+import io.swell.shared.config.DeploymentConfig;
 import java.time.Duration;
 
 /**
@@ -13,7 +15,8 @@ import java.time.Duration;
  * @param warmReplicas replicas that run at the start
  * @param measuredStarts replace {@code coldStart} if there are any
  * @param handles over which the requests are spread evenly; with more of them, a burst is reported later
- * @param backend what the handlers of all replicas share
+ * @param backend what the handlers share
+ * @param cpu processors that a replica reserves; they matter for requests with a CPU time
  */
 public record Conditions(
         int slots,
@@ -24,7 +27,11 @@ public record Conditions(
         int warmReplicas,
         MeasuredStarts measuredStarts,
         int handles,
-        Backend backend) {
+        Backend backend,
+        double cpu) {
+
+    /** The slots of a pod whose requests have CPU times: the default of Tomcat and Jetty. */
+    public static final int POD_THREADS = 200;
 
     private static final double WARM_FROM = 60;
     private static final double WARM_TO = 300;
@@ -48,7 +55,17 @@ public record Conditions(
             int warmReplicas,
             MeasuredStarts measuredStarts,
             int handles) {
-        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, Backend.UNLIMITED);
+        this(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                Backend.UNLIMITED,
+                1);
     }
 
     /** Every start takes the same time, and there is one handle. */
@@ -86,16 +103,57 @@ public record Conditions(
 
     public Conditions withWarmReplicas(int replicas) {
         return new Conditions(
-                slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles, backend);
+                slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles, backend, cpu);
     }
 
     public Conditions withBackend(Backend shared) {
         return new Conditions(
-                slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, shared);
+                slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, shared, cpu);
+    }
+
+    public Conditions withSlots(int each) {
+        return new Conditions(
+                each, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, backend, cpu);
+    }
+
+    /** With the processors that the deployment's replicas reserve, or with one if they reserve none. */
+    public Conditions withCpuOf(DeploymentConfig config) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpuOf(config));
+    }
+
+    private static double cpuOf(DeploymentConfig config) {
+        double reserved = SlotConfig.of(config).cpu();
+        return reserved > 0 ? reserved : 1;
+    }
+
+    /**
+     * The slots of a deployment for what cannot measure them, such as a fixed fleet. For {@code auto}, they are the requests that fill
+     * a replica's processors, and without CPU times the default.
+     */
+    public static int slots(DeploymentConfig config, Trace trace) {
+        return config.measuresSlots() && trace.hasCpu()
+                ? filling(trace, cpuOf(config), config.maxOngoingRequests())
+                : SlotConfig.of(config).first();
+    }
+
+    /** The concurrent requests that keep so many processors busy, up to a bound. */
+    public static int filling(Trace trace, double processors, int most) {
+        return (int) Math.max(
+                1, Math.min(most, Math.ceil(processors * trace.work() / Math.max(1e-9, trace.cpuWork()) - 0.1)));
     }
 
     public Conditions withBounds(int fewest, int most) {
-        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend);
+        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -14,10 +14,6 @@ final class DepartureHeap {
         return size == 0 ? Double.POSITIVE_INFINITY : times[0];
     }
 
-    boolean isEmpty() {
-        return size == 0;
-    }
-
     void add(double time, int replica) {
         if (size == times.length) {
             times = Arrays.copyOf(times, 2 * size);

@@ -1,28 +1,36 @@
 package io.swell.simulator;
 
+import java.util.Arrays;
+
 /**
  * The replicas of one deployment and the requests they work on. A replica starts for some time after it was requested, then
  * runs; a removed one drains until its last request has ended. A request uses one slot of the running replica with the
- * fewest busy ones, or the oldest of them, for its whole service time, and while it waits for a {@link Backend}. Requests without a free slot wait in one queue.
+ * fewest busy ones, or the oldest of them, for its whole service time, and while it waits for a CPU or a {@link Backend}.
+ * Requests without a free slot wait in one queue.
  *
  * <p>A {@link Scaler} may read all of it. Means are differences of the integrals, divided by time.
  */
 public final class SimulatedPool {
 
     private final Trace trace;
-    private final int slots;
+    private final double cpuPerReplica;
     private final double coldStart;
     private final MeasuredStarts measuredStarts;
     private final ReplicaSlots running = new ReplicaSlots();
     private final StartingReplicas starting = new StartingReplicas();
-    private final DepartureHeap departures = new DepartureHeap();
+
     private final ReplicaLedger ledger = new ReplicaLedger();
-    private final Backend.Places backend;
+    private final Execution execution;
+
+    /** Replicas without a node share the processors that they reserve together. */
+    private final Cores reserved = new Cores(1, 0);
+
     private final Witness witness;
     /** Of a request that has not started, when it arrived. */
     private final double[] waits;
 
     private Scaler scaler = new FixedSize();
+    private int slots;
     private int nextReplica;
     private int target;
     private int draining;
@@ -39,11 +47,13 @@ public final class SimulatedPool {
         this.slots = conditions.slots();
         this.coldStart = conditions.coldStartSeconds();
         this.measuredStarts = conditions.measuredStarts();
-        this.backend = conditions.backend().places();
+        this.cpuPerReplica = conditions.cpu();
         this.witness = witness;
         this.waits = new double[trace.size()];
+        this.execution = new Execution(trace, conditions.backend(), waits);
         this.target = conditions.warmReplicas();
         for (int i = 0; i < target; i++) {
+            execution.place(nextReplica, reserved);
             running.add(nextReplica++);
         }
         noteProvisioned();
@@ -77,6 +87,36 @@ public final class SimulatedPool {
         return slots;
     }
 
+    /** Gives each replica so many slots from now on. */
+    public void setSlots(int each) {
+        slots = each;
+        assign();
+    }
+
+    /** Whether its requests have CPU times. */
+    public boolean hasCpu() {
+        return trace.hasCpu();
+    }
+
+    /** Integral of the CPU use over time, in seconds of one replica's processors. */
+    public double cpuSeconds() {
+        return execution.cpuSeconds() / cpuPerReplica;
+    }
+
+    /** What replicas without a node have used since the last call. */
+    public Cores.Use takeUse() {
+        return reserved.take(now);
+    }
+
+    /** The processors of those replicas. */
+    public double processors() {
+        return Math.max(1, Math.ceil(cpuPerReplica * (running.size() + draining)));
+    }
+
+    void resize(Cores node, double processors) {
+        execution.resize(node, processors, now);
+    }
+
     /** Requests that wait. */
     public int queued() {
         return arrived - started;
@@ -108,7 +148,7 @@ public final class SimulatedPool {
     }
 
     boolean isDone() {
-        return started == waits.length && departures.isEmpty() && now >= trace.horizon();
+        return started == waits.length && busy == 0 && now >= trace.horizon();
     }
 
     double nextHorizon() {
@@ -116,7 +156,7 @@ public final class SimulatedPool {
     }
 
     double nextDeparture() {
-        return departures.nextAt();
+        return execution.nextAt();
     }
 
     double nextReady() {
@@ -136,7 +176,10 @@ public final class SimulatedPool {
     }
 
     void depart() {
-        int replica = departures.poll();
+        int replica = execution.step(now);
+        if (replica < 0) {
+            return;
+        }
         running.release(replica);
         busy--;
         scaler.ended(now);
@@ -149,20 +192,22 @@ public final class SimulatedPool {
     }
 
     void ready() {
-        run(starting.pollOldest());
+        run(starting.pollOldest(), reserved);
     }
 
-    private void run(int replica) {
+    private void run(int replica, Cores node) {
+        execution.place(replica, node);
         running.add(replica);
+        resize(reserved, processors());
         changes++;
         scaler.runningChanged(now);
         assign();
     }
 
     /** Adds a replica that was started elsewhere, and returns its number. */
-    int addRunning() {
+    int addRunning(Cores node) {
         int replica = nextReplica++;
-        run(replica);
+        run(replica, node);
         noteProvisioned();
         return replica;
     }
@@ -234,16 +279,22 @@ public final class SimulatedPool {
             busy++;
             running.occupy(replica);
             waits[request] = now - waits[request];
-            departures.add(backend.serve(now, trace.service(request)), replica);
             scaler.started(now, waits[request]);
+            execution.begin(request, replica, now);
         }
     }
 
     private void noteProvisioned() {
         changes++;
+        resize(reserved, processors());
         int provisioned = running.size() + starting.size() + draining;
         ledger.provisioned(provisioned, now);
         witness.provisioned(now, provisioned);
+    }
+
+    /** How many requests waited longer, once all have ended. */
+    public long waitedLongerThan(double seconds) {
+        return Arrays.stream(waits).filter(wait -> wait > seconds).count();
     }
 
     /** Ends the run and returns its result. */

@@ -37,9 +37,9 @@ public final class SteeredPool {
     }
 
     /** A replica begins to take requests. Returns its number. */
-    public int add() {
+    public int add(Cores node) {
         pool.advance(now);
-        int replica = pool.addRunning();
+        int replica = pool.addRunning(node);
         findNextEvent();
         return replica;
     }
@@ -48,6 +48,31 @@ public final class SteeredPool {
     public void drain(int replica) {
         pool.advance(now);
         pool.drain(replica);
+    }
+
+    /** Gives each replica so many slots from now on. */
+    public void setSlots(int each) {
+        pool.advance(now);
+        pool.setSlots(each);
+        findNextEvent();
+    }
+
+    /** Sets the processors that its requests get on a node. */
+    public void resize(Cores node, double processors) {
+        pool.advance(now);
+        pool.resize(node, processors);
+        findNextEvent();
+    }
+
+    /** The time that was played, in seconds. */
+    public double now() {
+        return now;
+    }
+
+    /** Its state at that time, for reading. */
+    public SimulatedPool state() {
+        pool.advance(now);
+        return pool;
     }
 
     /** Running requests of a replica. */

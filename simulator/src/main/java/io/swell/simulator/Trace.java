@@ -1,6 +1,9 @@
 package io.swell.simulator;
 
 import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests in order of arrival: when each arrives, and how long it uses a slot. Times are seconds from the start of the
@@ -14,7 +17,17 @@ public final class Trace {
     private final double horizon;
     private final int callers;
 
-    private Trace(NumberColumn arrivals, NumberColumn services, long startMillis, double horizon, int callers) {
+    /** Null if CPU times are not known. */
+    private final @Nullable IntToDoubleFunction cpu;
+
+    private Trace(
+            NumberColumn arrivals,
+            NumberColumn services,
+            long startMillis,
+            double horizon,
+            int callers,
+            @Nullable IntToDoubleFunction cpu) {
+        this.cpu = cpu;
         this.callers = callers;
         this.horizon = horizon;
         this.arrivals = arrivals;
@@ -38,22 +51,22 @@ public final class Trace {
 
     /** The same without a copy; the columns must not be changed any more. */
     public static Trace of(NumberColumn arrivals, NumberColumn services) {
-        return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE);
+        return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null);
     }
 
     /** The same requests, starting at another time of day. The columns are shared. */
     public Trace startingAt(long epochMillis) {
-        return new Trace(arrivals, services, epochMillis, horizon, callers);
+        return new Trace(arrivals, services, epochMillis, horizon, callers, cpu);
     }
 
     /** The same requests, within a period of known length in seconds. The columns are shared. */
     public Trace lasting(double seconds) {
-        return new Trace(arrivals, services, startMillis, seconds, callers);
+        return new Trace(arrivals, services, startMillis, seconds, callers, cpu);
     }
 
     /** The same requests from so many callers in a loop: a request arrives at its time, or later when a caller has its answer. */
     public Trace fromCallers(int count) {
-        return new Trace(arrivals, services, startMillis, horizon, count);
+        return new Trace(arrivals, services, startMillis, horizon, count, cpu);
     }
 
     /** Most requests that are ongoing at a time. */
@@ -67,7 +80,8 @@ public final class Trace {
         for (int i = 0; i < size(); i++) {
             later.add(arrival(i) + idleSeconds);
         }
-        return new Trace(later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds, callers);
+        return new Trace(
+                later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds, callers, cpu);
     }
 
     /** Until when a run goes on at least, in seconds, since idle replicas cost too; 0 if it ends with the last request. */
@@ -92,6 +106,32 @@ public final class Trace {
     /** How long it uses a slot, in seconds. */
     public double service(int request) {
         return services.get(request);
+    }
+
+    /** The same requests, which compute for so many seconds on average, each for the same share of its service time. */
+    public Trace computing(double meanSeconds) {
+        double share = meanSeconds * size() / Math.max(work(), Double.MIN_NORMAL);
+        return computing(request -> share * service(request));
+    }
+
+    /** The same requests, each with its own CPU time in seconds. */
+    public Trace computing(IntToDoubleFunction seconds) {
+        return new Trace(arrivals, services, startMillis, horizon, callers, seconds);
+    }
+
+    /** Whether the requests have CPU times. Without them, no request waits for a CPU. */
+    public boolean hasCpu() {
+        return cpu != null;
+    }
+
+    /** The part of its service time in which it computes, in seconds. */
+    public double cpu(int request) {
+        return cpu == null ? 0 : Math.min(service(request), cpu.applyAsDouble(request));
+    }
+
+    /** CPU time of all requests, in seconds. */
+    public double cpuWork() {
+        return hasCpu() ? IntStream.range(0, size()).mapToDouble(this::cpu).sum() : 0;
     }
 
     /** When the last request would end if none waited, in seconds. */
@@ -173,7 +213,7 @@ public final class Trace {
             if (size() == 0) {
                 throw new IllegalStateException("a trace must have a request");
             }
-            return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE);
+            return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null);
         }
     }
 }

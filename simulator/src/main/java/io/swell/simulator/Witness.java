@@ -18,6 +18,9 @@ public interface Witness {
      */
     default void decided(double now, int from, int to, Supplier<String> reason) {}
 
+    /** Swell has measured other slots for each replica. */
+    default void resized(double now, int slots) {}
+
     /** Swell has found a bottleneck, or the one that it had found has ended. */
     default void diagnosed(double now, boolean hasBottleneck) {}
 

@@ -203,7 +203,7 @@ public final class ClusterPlay {
                     : declared.with(scaling.withSlo(
                             new ServiceLevelConfig(slo, scaling.slo().violations())));
             Optional<LoadedTrace> load = Optional.ofNullable(traces.get(config.id()));
-            int slots = config.maxOngoingRequests();
+            int slots = Conditions.slots(config, load.map(LoadedTrace::trace).orElseGet(Trace::idle));
             int replicas = load.map(it -> warm.orElseGet(() -> it.ran()
                             .map(RealRun::warmReplicas)
                             .orElseGet(() -> Conditions.warmReplicas(it.trace(), slots))))
@@ -212,12 +212,13 @@ public final class ClusterPlay {
                     config,
                     load.map(it -> aligned(it.trace())).orElseGet(Trace::idle),
                     new Conditions(
-                            slots,
-                            coldStart,
-                            config.autoscaling().sloWait().orElse(USUAL_WAIT),
-                            scaling.minReplicas(),
-                            scaling.maxReplicas(),
-                            replicas)));
+                                    slots,
+                                    coldStart,
+                                    config.autoscaling().sloWait().orElse(USUAL_WAIT),
+                                    scaling.minReplicas(),
+                                    scaling.maxReplicas(),
+                                    replicas)
+                            .withCpuOf(config)));
         }
         return loads;
     }

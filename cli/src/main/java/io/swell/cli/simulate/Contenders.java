@@ -1,6 +1,7 @@
 package io.swell.cli.simulate;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
@@ -114,7 +115,13 @@ public final class Contenders {
                         value,
                         isAdaptive
                                 ? contender(policy, read(Map.of(VIOLATIONS, value)))
-                                : contender(policy, read(Map.of(TARGET, value * deployment.maxOngoingRequests())))))
+                                : contender(
+                                        policy,
+                                        read(Map.of(
+                                                TARGET,
+                                                value
+                                                        * SlotConfig.of(deployment)
+                                                                .first())))))
                 .toList();
     }
 
@@ -134,13 +141,14 @@ public final class Contenders {
     /** The conditions of all runs. Without {@code warmReplicas}, the recorded number or one that fits the load runs at the start. */
     public Conditions conditions(LoadedTrace load, Duration coldStart, OptionalInt warmReplicas) {
         AutoscalingConfig bounds = deployment.autoscaling();
-        int slots = deployment.maxOngoingRequests();
+        int slots = Conditions.slots(deployment, load.trace());
         int warm = warmReplicas.orElseGet(() ->
                 load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(load.trace(), slots)));
         if (warmReplicas.isPresent() && warm > bounds.maxReplicas()) {
             throw BadInput.of("--warm-replicas", "must be at most max-replicas, " + bounds.maxReplicas(), warm);
         }
-        return new Conditions(slots, coldStart, slo, bounds.minReplicas(), bounds.maxReplicas(), warm);
+        return new Conditions(slots, coldStart, slo, bounds.minReplicas(), bounds.maxReplicas(), warm)
+                .withCpuOf(deployment);
     }
 
     private SwellSettings read(Map<String, Double> setPoint) {

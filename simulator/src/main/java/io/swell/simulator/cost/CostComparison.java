@@ -4,6 +4,7 @@ import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.protocol.NodesStatus.Bill;
 import io.swell.shared.protocol.NodesStatus.Usage;
+import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.Trace;
@@ -92,6 +93,12 @@ public record CostComparison(
                 isPriced);
     }
 
+    /** Plays the loads with an HPA at its usual target only. */
+    public static FleetCost usualKubernetes(List<Load> loads, List<NodePoolConfig> pools, double seconds) {
+        return new EmulatedKubernetes(HomedLoad.of(loads, pools), pools, seconds, Optional.empty())
+                .play(EmulatedKubernetes.USUAL);
+    }
+
     private static FleetCost swell(ClusterOutcome outcome, List<Load> loads, Bill controllers) {
         Map<String, Long> late = outcome.deployments().stream()
                 .collect(Collectors.toMap(Outcome::policy, each -> Math.round(each.violationRate() * each.requests())));
@@ -107,7 +114,9 @@ public record CostComparison(
 
     private static double addWork(HomedLoad each, NodeSeries series) {
         Trace trace = each.load().trace();
-        double share = each.footprint().share() / each.load().conditions().slots();
+        Conditions replica = each.load().conditions();
+        double filling = trace.cpuWork() == 0 ? replica.slots() : replica.cpu() * trace.work() / trace.cpuWork();
+        double share = each.footprint().share() / Math.min(replica.slots(), filling);
         for (int i = 0; i < trace.size(); i++) {
             series.add(trace.arrival(i), trace.arrival(i) + trace.service(i), share);
         }

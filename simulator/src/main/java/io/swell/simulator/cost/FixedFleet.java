@@ -67,9 +67,9 @@ final class FixedFleet {
         useFreeRoom(largestFirst, replicas, nodes);
         for (int i = 0; i < replicas.length; i++) {
             HomedLoad each = largestFirst.get(i);
-            SlotQueue queue = queue(each, replicas[i]);
-            queue.playUntil(Double.MAX_VALUE);
-            lateness.put(each.name(), Lateness.of(each.load(), queue.late()));
+            lateness.put(
+                    each.name(),
+                    Lateness.of(each.load(), each.servedBy(replicas[i]).finish(Double.MAX_VALUE)));
         }
         return nodes.size();
     }
@@ -116,16 +116,10 @@ final class FixedFleet {
 
     private boolean keepsPromise(HomedLoad each, int replicas) {
         double allowed = Lateness.of(each.load(), 0).allowed();
-        SlotQueue queue = queue(each, replicas);
+        ServedLoad queue = each.servedBy(replicas);
         for (int check = 1; check <= CHECKS && !queue.hasStartedLate(allowed); check++) {
-            queue.playUntil(check == CHECKS ? Double.MAX_VALUE : seconds * check / CHECKS);
+            queue.playUntil(seconds * check / CHECKS);
         }
-        return !queue.hasStartedLate(allowed);
-    }
-
-    private static SlotQueue queue(HomedLoad each, int replicas) {
-        SlotQueue queue = each.newQueue();
-        queue.resize(each.slots(replicas), 0);
-        return queue;
+        return !queue.hasStartedLate(allowed) && queue.finish(Double.MAX_VALUE) <= allowed;
     }
 }

@@ -23,13 +23,17 @@ record HomedLoad(Load load, NodeShare footprint) {
         return footprint.pool().name().equals(pool.name());
     }
 
-    /** Of so many replicas. Slots beyond one for each request would only take memory. */
-    int slots(int replicas) {
-        return (int) Math.min(
-                load.trace().size(), (long) replicas * load.conditions().slots());
-    }
-
-    SlotQueue newQueue() {
-        return new SlotQueue(load.trace(), load.conditions().sloSeconds());
+    /** A new run that begins with so many pods, on as few machines as possible. */
+    ServedLoad servedBy(int pods) {
+        if (!load.trace().hasCpu()) {
+            LoadOnSlots served = new LoadOnSlots(load.trace(), load.conditions());
+            served.resize(pods, 0);
+            return served;
+        }
+        ServedLoad served = new LoadOnCores(load.trace(), load.conditions(), footprint.pool());
+        for (int pod = 0; pod < pods; pod++) {
+            served.add(pod / (int) (1 / footprint.share() + 1e-6), 0);
+        }
+        return served;
     }
 }

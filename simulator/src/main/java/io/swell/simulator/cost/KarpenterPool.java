@@ -45,6 +45,9 @@ final class KarpenterPool {
         int readyAt = NEVER;
         boolean isReady;
 
+        /** In its {@link ServedLoad}, once it is ready. */
+        int number;
+
         Pod(PodSet owner) {
             this.owner = owner;
         }

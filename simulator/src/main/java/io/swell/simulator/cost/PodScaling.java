@@ -16,7 +16,7 @@ final class PodScaling {
 
     /** What the autoscaler measures. */
     enum Metric {
-        /** Busy slots, which stand for CPU utilization: waiting requests are not seen. */
+        /** CPU utilization: waiting requests are not seen. */
         UTILIZATION("HPA"),
         /** Waiting and running requests, as KEDA would read them from a gateway. */
         REQUESTS("KEDA"),
@@ -30,7 +30,7 @@ final class PodScaling {
         }
     }
 
-    /** @param percent the target, of a pod's slots */
+    /** @param percent the target, of a pod's capacity */
     record Setting(Metric metric, int percent) {
 
         String words() {
@@ -40,12 +40,12 @@ final class PodScaling {
 
     private final Setting setting;
     private final Conditions bounds;
-    private final SlotQueue queue;
+    private final ServedLoad queue;
     private TrackedScale scale;
     private double measured;
     private int usedAt;
 
-    PodScaling(Setting setting, Conditions bounds, SlotQueue queue) {
+    PodScaling(Setting setting, Conditions bounds, ServedLoad queue) {
         this.setting = setting;
         this.bounds = bounds;
         this.queue = queue;
@@ -66,7 +66,7 @@ final class PodScaling {
     /** Returns how many pods there should be. */
     int sync(int now, int pods, int ready) {
         queue.playUntil(now);
-        double integral = queue.busySeconds() + (setting.metric == Metric.UTILIZATION ? 0 : queue.waitingSeconds());
+        double integral = setting.metric == Metric.UTILIZATION ? queue.usedSeconds() : queue.ongoingSeconds();
         double mean = Math.max(0, integral - measured) / SYNC_SECONDS;
         measured = integral;
         usedAt = mean > 1e-6 ? now : usedAt; // above the rounding errors of the integrals
@@ -80,7 +80,7 @@ final class PodScaling {
         if (pods == 0) {
             scale = newScale(now, current);
         }
-        double target = setting.percent / 100.0 * bounds.slots();
+        double target = setting.percent / 100.0 * queue.capacity();
         int counted = Math.max(1, ready);
         int proposed = setting.metric == Metric.UTILIZATION
                 ? Proposal.perReplica(mean / counted / target, counted, current - counted, current, Tolerance.DEFAULT)

@@ -3,6 +3,7 @@ package io.swell.simulator.cost;
 import io.swell.simulator.cost.KarpenterPool.Pod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The pods of one Kubernetes Deployment, and the requests that they serve. */
 final class PodSet {
@@ -10,7 +11,7 @@ final class PodSet {
     private final HomedLoad load;
     private final KarpenterPool pool;
     private final int startSeconds;
-    private final SlotQueue queue;
+    private final ServedLoad queue;
     private final PodScaling scaling;
     /** Oldest first. */
     private final List<Pod> pods = new ArrayList<>();
@@ -21,7 +22,7 @@ final class PodSet {
         this.load = load;
         this.pool = pool;
         this.startSeconds = startSeconds;
-        this.queue = load.newQueue();
+        this.queue = load.servedBy(0);
         this.scaling = new PodScaling(setting, load.load().conditions(), queue);
         resize(scaling.initialPods(), 0);
     }
@@ -77,13 +78,15 @@ final class PodSet {
         pods.remove(pod);
         pool.delete(pod);
         if (pod.isReady) {
-            queue.resize(load.slots(--ready), now);
+            ready--;
+            queue.remove(pod.number, now);
         }
     }
 
     void started(Pod pod, int now) {
         pod.isReady = true;
-        queue.resize(load.slots(++ready), now);
+        ready++;
+        pod.number = queue.add(Objects.requireNonNull(pod.machine), now);
     }
 
     /** Replaces the pod, unless a disruption budget of {@code maxUnavailable: 1} forbids it. */
@@ -96,7 +99,7 @@ final class PodSet {
 
     /** Ends the run, once the last request has arrived. */
     Lateness finish(double seconds) {
-        queue.playUntil(seconds + load.load().conditions().sloSeconds() + 1);
-        return Lateness.of(load.load(), queue.late());
+        return Lateness.of(
+                load.load(), queue.finish(seconds + load.load().conditions().sloSeconds() + 1));
     }
 }

@@ -50,12 +50,17 @@ final class Hpa implements Scaler {
                         ongoing.since(pool.ongoingSeconds()), target, pool.target(), Tolerance.DEFAULT));
     }
 
-    /** Share of busy slots of ready replicas, like CPU utilisation, which does not include waiting requests. */
+    /** CPU utilization of ready replicas; without CPU times, their share of busy slots. Neither includes waiting requests. */
     static Hpa utilization(double target, Conditions bounds, SimulatedPool pool) {
         SyncMean busy = new SyncMean();
+        if (pool.hasCpu()) {
+            pool.setSlots(Conditions.POD_THREADS);
+        }
         return new Hpa(bounds, pool, () -> {
             int ready = Math.max(1, pool.running());
-            double utilization = busy.since(pool.busySeconds()) / (ready * pool.slots());
+            double utilization = pool.hasCpu()
+                    ? busy.since(pool.cpuSeconds()) / ready
+                    : busy.since(pool.busySeconds()) / (ready * pool.slots());
             int unready = Math.max(0, pool.target() - ready);
             return Proposal.perReplica(utilization / target, ready, unready, pool.target(), Tolerance.DEFAULT);
         });

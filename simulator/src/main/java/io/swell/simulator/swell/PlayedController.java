@@ -9,6 +9,7 @@ import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
+import io.swell.controller.slots.CallUse;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
@@ -59,6 +60,7 @@ final class PlayedController {
     private final long quietMicros;
     private final Map<String, NodeListing> listings = new HashMap<>();
     private long offerMicros;
+    private long measureMicros;
     private long quietPlanMicros;
     private long needsCheckedMicros;
     private boolean hasNewsForPlanner = true;
@@ -77,6 +79,7 @@ final class PlayedController {
         this.deployments = deployments;
         this.platform = platform;
         this.startsAtOnce = startsAtOnce;
+        this.measureMicros = deployments.values().stream().anyMatch(each -> each.hasCpu) ? 0 : Long.MAX_VALUE;
         settings.nodePools().forEach(pool -> pools.put(pool.name(), pool));
         long fastestStart = pools.values().stream()
                 .mapToLong(pool -> pool.startTime().toSeconds())
@@ -90,7 +93,7 @@ final class PlayedController {
                 settings.controller(), Duration.ZERO, () -> "r" + ++platform.replicasNamed, platform.random, 0);
         this.scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, 0);
         deployments.forEach((id, played) -> {
-            autoscaler.deploy(id, played.config.autoscaling(), played.config.maxOngoingRequests(), 0);
+            PlayedDeployment.deploy(autoscaler, played.config, played.hasCpu);
             autoscaler.adopt(id, played.requests.running());
             autoscaler.observeRunning(id, played.requests.running());
             fleet.deploy(id, specs.template(played.config));
@@ -103,6 +106,13 @@ final class PlayedController {
     /** Takes in what the nodes report, decides, and has the orders carried out. */
     void turn(long now) {
         takeReports(now);
+        if (now >= measureMicros) {
+            measureMicros = now + SECOND_MICROS;
+            platform.nodes.values().stream()
+                    .filter(node -> fleet.isHost(node.process))
+                    .forEach(node -> fleet.hostUsed(node.process, node.measure()));
+            autoscaler.observeUse(CallUse.of(fleet.uses().values()));
+        }
         if (now >= offerMicros) { // the controller's node reads the backlogs, so a pool may be empty
             offerMicros = now + OFFER_MICROS;
             deployments.keySet().forEach(id -> scaler.offered(id, SimulatedPusher.PROCESS.address(), now));
@@ -141,6 +151,11 @@ final class PlayedController {
     private void decide(long now) {
         for (Autoscaler.Change change : autoscaler.decide(now)) {
             fleet.setTarget(change.deployment(), change.decision().target());
+        }
+        for (DeploymentId id : autoscaler.takeResized()) {
+            requireNonNull(deployments.get(id))
+                    .requests
+                    .setSlots(autoscaler.of(id).slots().present());
         }
         if (!hasTargets) {
             hasTargets = true;

@@ -1,5 +1,7 @@
 package io.swell.simulator.swell;
 
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.simulator.Conditions;
@@ -12,6 +14,7 @@ final class PlayedDeployment implements Scaler {
     final DeploymentConfig config;
     final Conditions conditions;
     final SteeredPool requests;
+    final boolean hasCpu;
 
     private final LoadMeter meter;
     private final SimulatedPusher pusher;
@@ -20,11 +23,22 @@ final class PlayedDeployment implements Scaler {
     PlayedDeployment(ClusterSimulation.Load load, LoadMeter meter, SimulatedPusher pusher) {
         this.config = load.deployment();
         this.conditions = load.conditions();
+        this.hasCpu = load.trace().hasCpu();
         this.meter = meter;
         this.pusher = pusher;
         this.sloWait =
                 config.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY);
         this.requests = new SteeredPool(load.trace(), conditions, this);
+    }
+
+    /** Without CPU times there is nothing to measure, so {@code auto} keeps its first slots. */
+    static void deploy(Autoscaler autoscaler, DeploymentConfig config, boolean hasCpu) {
+        if (hasCpu) {
+            autoscaler.deploy(config, 0);
+        } else {
+            autoscaler.deploy(
+                    config.id(), config.autoscaling(), SlotConfig.of(config).first(), 0);
+        }
     }
 
     @Override

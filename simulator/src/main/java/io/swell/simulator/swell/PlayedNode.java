@@ -9,6 +9,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class PlayedNode {
     long endsMicros = Long.MAX_VALUE;
 
     private final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
+    private final PlayedProcessors processors;
     private boolean isSealed;
     private boolean isChanging;
     private long reportMicros = Long.MIN_VALUE;
@@ -58,6 +60,7 @@ final class PlayedNode {
         this.id = pool.name() + "-" + number;
         this.process = new ProcessId(id + ":1", number);
         this.pool = pool;
+        this.processors = new PlayedProcessors(pool);
         this.joinsMicros = joinsMicros;
     }
 
@@ -82,6 +85,13 @@ final class PlayedNode {
         }
         isChanging = true;
         reportSoon();
+    }
+
+    /** To be called once a second. */
+    HostUse measure() {
+        return processors.measure(deployment -> (int) replicas.values().stream()
+                .filter(each -> each.deployment == deployment)
+                .count());
     }
 
     boolean isEnding() {
@@ -129,7 +139,7 @@ final class PlayedNode {
 
     private void advance(Hosted replica, long now) {
         if (replica.phase == ReplicaPhase.STARTING && now >= replica.readyMicros) {
-            replica.number = replica.deployment.requests.add();
+            replica.number = replica.deployment.requests.add(processors.of(replica.deployment));
             replica.phase = ReplicaPhase.RUNNING;
             reportSoon();
         } else if (replica.phase == ReplicaPhase.DRAINING && replica.busy() == 0) {

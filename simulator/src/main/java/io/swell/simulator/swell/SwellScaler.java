@@ -3,13 +3,16 @@ package io.swell.simulator.swell;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.pace.TickSchedule;
+import io.swell.controller.slots.CallUse;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.simulator.Scaler;
 import io.swell.simulator.SimulatedPool;
 import io.swell.simulator.Witness;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * Runs the controller's real autoscaler in a simulation. It decides when a report arrives, when the number of running replicas
@@ -27,6 +30,8 @@ final class SwellScaler implements Scaler {
     private final SimulatedPusher pusher;
     private final Autoscaler autoscaler;
     private final TickSchedule ticks;
+    private final SmoothedUse use = new SmoothedUse();
+    private double measureAt;
     private long nextTickMicros;
     private double newsAt = NO_NEWS;
     private boolean hasBottleneck;
@@ -47,8 +52,8 @@ final class SwellScaler implements Scaler {
         this.nextTickMicros = ticks.set(0);
         this.autoscaler = new Autoscaler(policy.controller(), () -> 0);
         autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
-        autoscaler.deploy(
-                id, policy.deployment().autoscaling(), policy.deployment().maxOngoingRequests(), 0);
+        PlayedDeployment.deploy(autoscaler, policy.deployment(), pool.hasCpu());
+        this.measureAt = pool.hasCpu() ? 1 : NO_NEWS;
         autoscaler.wallTime(startMillis, 0);
         autoscaler.adopt(id, pool.target());
         autoscaler.observeRunning(id, pool.running());
@@ -56,7 +61,7 @@ final class SwellScaler implements Scaler {
 
     @Override
     public double dueAt() {
-        return Math.min(newsAt, Math.min(pusher.dueAt(), nextTickMicros / 1e6));
+        return Math.min(Math.min(newsAt, measureAt), Math.min(pusher.dueAt(), nextTickMicros / 1e6));
     }
 
     @Override
@@ -64,6 +69,11 @@ final class SwellScaler implements Scaler {
         long nowMicros = Math.round(now * 1e6);
         if (pusher.dueAt() <= now) {
             pusher.push(now, autoscaler.load());
+        }
+        if (measureAt <= now) {
+            measureAt++;
+            HostUse.Share share = use.add(pool.takeUse(), id, pool.running(), pool.processors());
+            autoscaler.observeUse(Map.of(id, new CallUse(share.cpu(), share.calls(), share.waitingForCpu(), 0, 0)));
         }
         if (newsAt <= now) {
             autoscaler.observeRunning(id, pool.running());
@@ -75,6 +85,10 @@ final class SwellScaler implements Scaler {
         for (Autoscaler.Change change : autoscaler.decide(nowMicros)) {
             Decision decision = change.decision();
             witness.decided(now, decision.before(), decision.target(), () -> DecisionText.of(decision));
+        }
+        if (!autoscaler.takeResized().isEmpty()) {
+            pool.setSlots(autoscaler.of(id).slots().present());
+            witness.resized(now, pool.slots());
         }
         if (hasBottleneck != autoscaler.of(id).bottleneck().finding().isPresent()) {
             hasBottleneck = !hasBottleneck;

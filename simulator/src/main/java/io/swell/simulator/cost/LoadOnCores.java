@@ -1,0 +1,92 @@
+package io.swell.simulator.cost;
+
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.simulator.Conditions;
+import io.swell.simulator.Cores;
+import io.swell.simulator.Scaler;
+import io.swell.simulator.SteeredPool;
+import io.swell.simulator.Trace;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Requests with CPU times, in pods of 200 threads. A pod has no CPU limit, and only pods of the same deployment compete for the cores of
+ * a machine; both favour the pods.
+ */
+final class LoadOnCores implements ServedLoad, Scaler {
+
+    private final SteeredPool requests;
+    private final double sloSeconds;
+    private final double cores;
+    private final int capacity;
+    private final Map<Object, Cores> machines = new HashMap<>();
+    private long startedLate;
+
+    LoadOnCores(Trace trace, Conditions conditions, NodePoolConfig pool) {
+        this.sloSeconds = conditions.sloSeconds();
+        this.cores = Cores.of(pool);
+        this.capacity = Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
+        this.requests = new SteeredPool(trace, conditions.withSlots(Conditions.POD_THREADS), this);
+    }
+
+    @Override
+    public int add(Object machine, double now) {
+        playUntil(now);
+        return requests.add(machines.computeIfAbsent(machine, first -> new Cores(cores, now)));
+    }
+
+    @Override
+    public void remove(int pod, double now) {
+        playUntil(now);
+        requests.drain(pod);
+    }
+
+    @Override
+    public void playUntil(double seconds) {
+        requests.playUntil(seconds);
+    }
+
+    @Override
+    public double usedSeconds() {
+        return capacity * requests.state().cpuSeconds();
+    }
+
+    @Override
+    public double ongoingSeconds() {
+        return requests.state().ongoingSeconds();
+    }
+
+    @Override
+    public int capacity() {
+        return capacity;
+    }
+
+    @Override
+    public boolean hasStartedLate(double allowed) {
+        return startedLate > allowed;
+    }
+
+    @Override
+    public long finish(double seconds) {
+        if (requests.running() == 0) {
+            add(this, seconds);
+        }
+        playUntil(Double.MAX_VALUE);
+        return requests.state().waitedLongerThan(sloSeconds);
+    }
+
+    @Override
+    public void started(double now, double waited) {
+        startedLate += waited > sloSeconds ? 1 : 0;
+    }
+
+    @Override
+    public double dueAt() {
+        return Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    public int decide(double now) {
+        throw new IllegalStateException("pods are added and removed one by one");
+    }
+}

@@ -1,0 +1,67 @@
+package io.swell.simulator.cost;
+
+import io.swell.simulator.Conditions;
+import io.swell.simulator.Trace;
+
+/** Requests without CPU times: busy slots stand for CPU use. */
+final class LoadOnSlots implements ServedLoad {
+
+    private final Trace trace;
+    private final int slots;
+    private final SlotQueue queue;
+    private int pods;
+
+    LoadOnSlots(Trace trace, Conditions conditions) {
+        this.trace = trace;
+        this.slots = conditions.slots();
+        this.queue = new SlotQueue(trace, conditions.sloSeconds());
+    }
+
+    @Override
+    public int add(Object machine, double now) {
+        resize(pods + 1, now);
+        return pods;
+    }
+
+    @Override
+    public void remove(int pod, double now) {
+        resize(pods - 1, now);
+    }
+
+    /** Slots beyond one for each request would only take memory. */
+    void resize(int ready, double now) {
+        pods = ready;
+        queue.resize((int) Math.min(trace.size(), (long) pods * slots), now);
+    }
+
+    @Override
+    public void playUntil(double seconds) {
+        queue.playUntil(seconds);
+    }
+
+    @Override
+    public double usedSeconds() {
+        return queue.busySeconds();
+    }
+
+    @Override
+    public double ongoingSeconds() {
+        return queue.busySeconds() + queue.waitingSeconds();
+    }
+
+    @Override
+    public int capacity() {
+        return slots;
+    }
+
+    @Override
+    public boolean hasStartedLate(double requests) {
+        return queue.hasStartedLate(requests);
+    }
+
+    @Override
+    public long finish(double seconds) {
+        queue.playUntil(seconds);
+        return queue.late();
+    }
+}
