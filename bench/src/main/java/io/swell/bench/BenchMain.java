@@ -16,6 +16,7 @@ import io.swell.bench.reports.Reaction;
 import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.KeyedCalls;
 import io.swell.bench.services.ServiceStreams;
+import io.swell.bench.slots.KindsOfCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ import java.util.Set;
 /**
  * Runs one bench and prints its results. Arguments:
  * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
- * [--server NAME]}.
+ * [--server NAME] [--only NAMES]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
@@ -36,7 +37,7 @@ import java.util.Set;
 public final class BenchMain {
 
     private static final Set<String> OPTIONS =
-            Set.of("--json", "--markdown", "--shared", "--first", "--beside", "--server");
+            Set.of("--json", "--markdown", "--shared", "--first", "--beside", "--server", "--only");
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -86,7 +87,7 @@ public final class BenchMain {
 
     private static int usage() {
         System.err.println("usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
-                + " [--shared DIR] [--first N] [--beside DIR] [--server NAME]\n");
+                + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
     }
@@ -119,6 +120,7 @@ public final class BenchMain {
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
+        benches.put("kinds-of-code", new KindsOfCode());
         benches.put("node-planning", new NodePlanning());
         benches.put("simulation-speed", new SimulationSpeed());
         return benches;
@@ -148,6 +150,11 @@ public final class BenchMain {
             } catch (NumberFormatException e) {
                 throw new BenchFailure(flag + " must be a whole number, was: " + value, e);
             }
+        }
+
+        /** Whether {@code --only} is absent, or has this name in its list. */
+        public boolean includes(String part) {
+            return List.of(options.getOrDefault("--only", part).split(",", -1)).contains(part);
         }
 
         static Optional<Call> of(List<String> arguments) {

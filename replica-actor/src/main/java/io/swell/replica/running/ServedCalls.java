@@ -1,12 +1,12 @@
 package io.swell.replica.running;
 
-import io.swell.replica.processors.BorrowedThreads;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -233,7 +233,8 @@ final class ServedCalls implements Work {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
             BorrowedThreads borrowed = site.gauge().borrowed();
-var unused = outcome.thenRun(() -> borrowed.completes(request.begunNanos(), site.system().name()));
+            var unused = outcome.thenRun(
+                    () -> borrowed.completes(request.begunNanos(), site.system().name()));
             context.pipeToSelf(outcome, (ended, never) -> new RequestEnded(request, ended));
         }
         return returnedNanos;
