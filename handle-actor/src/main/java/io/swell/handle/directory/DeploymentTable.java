@@ -94,6 +94,7 @@ final class DeploymentTable {
             KnownReplica known = replicas.get(address.replica());
             if (known != null) {
                 known.list();
+                known.load().setWarming(address.warming());
             } else {
                 KnownReplica replica = new KnownReplica(address, reachable.test(address));
                 replicas.put(address.replica(), replica);
@@ -136,6 +137,7 @@ final class DeploymentTable {
                 known.tryOut(); // again, after a time without a controller
                 published = null;
             }
+            known.load().setWarming(address.warming());
         }
         for (KnownReplica replica : replicas.values()) {
             if (replica.isTried() && !named.contains(replica.load().replica())) {

@@ -20,6 +20,7 @@ final class KnownReplica {
         this.load = new ReplicaLoad(
                 address.replica(), ref.path().address().toString().intern());
         load.setReachable(reachable);
+        load.setWarming(address.warming());
     }
 
     ActorRef<ReplicaCommand> ref() {

@@ -5,6 +5,8 @@ import io.swell.handle.statistics.Outliers;
 import io.swell.handle.statistics.ReplicaScore;
 import io.swell.handle.statistics.ResponseTimes;
 import io.swell.handle.statistics.RetryBudget;
+import io.swell.handle.statistics.SlowStart;
+import io.swell.shared.protocol.RequestOutcome;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +61,11 @@ public final class CallHistory {
     void record(Attempt attempt, Result result, long nowNanos) {
         long took = nowNanos - attempt.sentNanos();
         ReplicaScore score = attempt.replica().score();
-        attempt.replica().ended(result != Result.ANSWERED);
+        if (result == Result.ANSWERED
+                || result == Result.FAILED
+                || !attempt.replica().isWarming()) {
+            attempt.replica().ended(result != Result.ANSWERED);
+        }
         switch (result) {
             case ANSWERED -> {
                 score.answered(Outliers.isSlow(took, times.medianNanos()));
@@ -74,6 +80,21 @@ public final class CallHistory {
                 score.unanswered();
                 times.overtaken(took);
             }
+        }
+    }
+
+    /** An attempt has released its slot. Only warm replicas set the usual time. */
+    void slotUsed(Attempt attempt, long forNanos) {
+        ReplicaLoad replica = attempt.replica();
+        SlowStart start = replica.score().slowStart();
+        if (start == null) {
+            times.slotUsed(forNanos);
+        } else {
+            start.ended(
+                    forNanos,
+                    times.meanSlotNanos(),
+                    replica.reserved() + 1,
+                    attempt.outcome() instanceof RequestOutcome.Completed);
         }
     }
 

@@ -29,15 +29,20 @@ final class KeyedChoice {
     KeyedChoice(List<ReplicaLoad> replicas, String key) {
         this.replicas = replicas;
         this.key = hash(key);
+        // A replica that warms up gets less than its share, so beside it all others would seem to exceed theirs.
+        this.mean = Math.max(meanCalls(replicas, false), meanCalls(replicas, true));
+    }
+
+    private static double meanCalls(List<ReplicaLoad> replicas, boolean warming) {
         long calls = 0;
         int usable = 0;
         for (ReplicaLoad replica : replicas) {
-            if (replica.isUsable()) {
+            if (replica.isUsable() && replica.isWarming() == warming) {
                 calls += replica.keyedCalls.get();
                 usable++;
             }
         }
-        this.mean = (double) calls / Math.max(1, usable);
+        return (double) calls / Math.max(1, usable);
     }
 
     /** The first of these replicas in the key's order, if possible one that is within its share; null if there are none. */
@@ -78,6 +83,11 @@ final class KeyedChoice {
             }
         }
         return best;
+    }
+
+    /** A number from 0 to 1 that is the same for the key in all processes. */
+    static double lot(String key) {
+        return (hash(key) >>> 11) * 0x1.0p-53;
     }
 
     /** FNV-1a. It must not change, since processes of different versions have to agree. */

@@ -39,8 +39,8 @@ public final class OngoingRequests {
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, CallListener listener) {
         this.deployment = deployment;
         this.meter = meter;
-        this.attempts = new OpenAttempts(meter, nanos -> {
-            running.history().times().slotUsed(nanos);
+        this.attempts = new OpenAttempts(meter, (attempt, nanos) -> {
+            running.history().slotUsed(attempt, nanos);
             listener.slotUsed(nanos);
         });
         this.listener = listener;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ final class OpenAttempts {
     private static final int TRIMMED_ABOVE = 64;
 
     private final LoadMeter meter;
-    private final LongConsumer slotUsed;
+    private final ObjLongConsumer<Attempt> slotUsed;
     private final CallQueue queue = new CallQueue();
     private final DueTimes dueTimes = new DueTimes();
     private Map<Long, Attempt> withSlots = new HashMap<>();
@@ -33,7 +33,7 @@ final class OpenAttempts {
     private int peak;
 
     /** @param slotUsed receives for how many nanoseconds each attempt has had its slot */
-    OpenAttempts(LoadMeter meter, LongConsumer slotUsed) {
+    OpenAttempts(LoadMeter meter, ObjLongConsumer<Attempt> slotUsed) {
         this.slotUsed = slotUsed;
         this.meter = meter;
     }
@@ -97,7 +97,7 @@ final class OpenAttempts {
             queue.remove(attempt);
         }
         if (hadSlot && !attempt.neverBegan()) {
-            slotUsed.accept(nowNanos - attempt.sentNanos());
+            slotUsed.accept(attempt, nowNanos - attempt.sentNanos());
         }
         count(attempt.outcome(), hadSlot, nowNanos);
         if (peak > TRIMMED_ABOVE && queue.size() + withSlots.size() == 0) {

@@ -190,6 +190,15 @@ public final class ReplicaLoad {
         this.listed = listed;
     }
 
+    /** Sets whether its code is still slow, since it is new in its JVM. */
+    public void setWarming(boolean isWarming) {
+        score.setWarming(isWarming);
+    }
+
+    public boolean isWarming() {
+        return score.slowStart() != null;
+    }
+
     public void setReachable(boolean reachable) {
         this.reachable = reachable;
         wakeParked();

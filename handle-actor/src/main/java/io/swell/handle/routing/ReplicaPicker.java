@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.routing.RunningReplicas.Tried;
+import io.swell.handle.statistics.SlowStart;
 import io.swell.shared.config.BatchConfig;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a slot for the next attempt of a call. It narrows the replicas to those that the call may use, tries these in groups
- * (a canary if it is due, the sound replicas, the outliers), and leaves the choice within a group to {@link PowerOfTwoChoices}.
+ * (a canary if it is due, the sound replicas, those that warm up, the outliers), and leaves the choice within a group to
+ * {@link PowerOfTwoChoices}. A replica that warms up is among the sound ones for the calls that its {@link SlowStart} takes.
  */
 final class ReplicaPicker {
 
@@ -28,11 +30,18 @@ final class ReplicaPicker {
         INSTANCE
     }
 
+    /** If the warm replicas are full for half a second, that is no chance, and the slots of cold ones are needed. */
+    private static final long OVERLOAD_NANOS = 500_000_000;
+
+    /** A call waits beside a free cold slot for at most this part of its timeout. */
+    private static final int TIMEOUT_DIVISOR = 50;
+
     private final RunningReplicas running;
     private final Call call;
     private final long nowNanos;
     private final RandomGenerator random;
     private final int max;
+    private final boolean hasOutliers;
 
     /** The replica that all {@linkplain RetryPolicy#isSuspect suspect} calls leave alone; null for other calls. */
     private final @Nullable ReplicaLoad spared;
@@ -40,11 +49,18 @@ final class ReplicaPicker {
     /** Its node, if the call leaves that alone too. */
     private final @Nullable String sparedNode;
 
+    /** From 0 to 1; drawn when the first replica that warms up is met. */
+    private double lot = Double.NaN;
+
+    /** Whether it has met such a replica, and the call could use a warm one instead. */
+    private boolean prefersWarm;
+
     private ReplicaPicker(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
         this.running = running;
         this.call = call;
         this.nowNanos = nowNanos;
         this.random = random;
+        this.hasOutliers = running.history().hasOutliers();
         this.max = (int) Math.min(
                 Integer.MAX_VALUE,
                 (long) running.limits().maxOngoingRequests() + call.chain().spareSlots());
@@ -75,7 +91,13 @@ final class ReplicaPicker {
             chosen = choice.reserve(max, it -> fits(it) && isSound(it));
         }
         if (chosen == null) {
-            chosen = running.history().hasOutliers() ? soundOrOutlier() : reserve(running.replicas(), this::fits);
+            chosen = reserve(running.replicas(), it -> fits(it) && isSound(it));
+        }
+        if (chosen == null && prefersWarm) {
+            chosen = reserve(running.replicas(), it -> fits(it) && isBetterThanWaiting(it));
+        }
+        if (chosen == null && hasOutliers) {
+            chosen = outlier();
         }
         if (chosen == null) {
             return call.isRepeated() && running.hasRoom(nowNanos)
@@ -93,16 +115,12 @@ final class ReplicaPicker {
      * An outlier is better than waiting. A broken one would empty the queue with its failures, so it only gets a probe now and
      * then, unless there is no other replica to wait for.
      */
-    private @Nullable ReplicaLoad soundOrOutlier() {
-        ReplicaLoad sound = reserve(
-                running.replicas(), replica -> fits(replica) && !replica.score().isAvoided(nowNanos));
-        if (sound != null) {
-            return sound;
-        }
+    private @Nullable ReplicaLoad outlier() {
         boolean canWait = running.workingFor(call, nowNanos).findAny().isPresent();
         ReplicaLoad outlier = reserve(
                 running.replicas(),
                 replica -> fits(replica)
+                        && isAvoided(replica)
                         && (!canWait
                                 || !replica.score().isBroken(nowNanos)
                                 || replica.score().isProbeDue(nowNanos)));
@@ -121,7 +139,35 @@ final class ReplicaPicker {
     }
 
     private boolean isSound(ReplicaLoad replica) {
-        return !replica.score().isAvoided(nowNanos);
+        SlowStart start = replica.score().slowStart();
+        return !isAvoided(replica) && (start == null || isWithinShare(replica, start));
+    }
+
+    private boolean isAvoided(ReplicaLoad replica) {
+        return hasOutliers && replica.score().isAvoided(nowNanos);
+    }
+
+    private boolean isWithinShare(ReplicaLoad replica, SlowStart start) {
+        String key = call.key();
+        if (Double.isNaN(lot)) {
+            lot = key == null ? random.nextDouble() : KeyedChoice.lot(key);
+            prefersWarm = running.replicas().stream()
+                    .anyMatch(it -> !it.isWarming() && it.isUsable() && !isAvoided(it) && mayUse(it));
+        }
+        return !prefersWarm || (key == null ? start.takes(lot, replica.reserved()) : start.takesKey(lot));
+    }
+
+    /** A short wait for a warm replica beats a cold one that is busy. Not with a bounded queue, which would reject calls for it. */
+    private boolean isBetterThanWaiting(ReplicaLoad replica) {
+        SlowStart start = replica.score().slowStart();
+        if (start == null || isAvoided(replica)) {
+            return false;
+        }
+        long usual = running.history().times().meanSlotNanos();
+        long patience = Math.min(OVERLOAD_NANOS, call.timeoutNanos() / TIMEOUT_DIVISOR - ReplicaPause.SHORTEST_NANOS);
+        return running.limits().maxQueuedRequests() >= 0
+                || start.neededForNanos(usual, nowNanos) >= patience
+                || call.ageNanos(nowNanos) >= Math.min(patience, start.delayNanos(usual, replica.reserved()));
     }
 
     private boolean mayUse(ReplicaLoad replica) {

@@ -9,7 +9,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Finds replicas that have far more failed or slow attempts than the median replica in the same period. A fault that all of
- * them share makes none an outlier, and at most half are avoided at a time. One thread at a time.
+ * them share makes none an outlier, and at most half are avoided at a time. A replica that warms up may be slow. One thread at a time.
  *
  * <p>Both the share and the number must stand out. Large requests spread evenly over the replicas, but small ones gather where
  * a slot is free, so shares alone differ by chance.
@@ -58,10 +58,13 @@ public final class Outliers {
         Norm failures = Norm.of(samples, Sample::failed);
         // Failures are often quick, and a replica that has only those says nothing about the time of an answer.
         Norm slowness = Norm.of(
-                samples.stream().filter(it -> 2 * it.failed() < it.attempts()).toList(), Sample::slow);
+                samples.stream()
+                        .filter(it -> 2 * it.failed() < it.attempts() && !it.isWarming())
+                        .toList(),
+                Sample::slow);
         for (int i = 0; i < judged.size(); i++) {
             boolean fails = failures.isExceededBy(samples.get(i));
-            if (!fails && !slowness.isExceededBy(samples.get(i))) {
+            if (!fails && (samples.get(i).isWarming() || !slowness.isExceededBy(samples.get(i)))) {
                 if (samples.get(i).attempts() >= FULL_SAMPLE) {
                     judged.get(i).didWell();
                 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaScore {
 
     /** Attempts in the present period of {@link Outliers}, and how many of them failed or were slow. */
-    record Sample(int attempts, int failed, int slow) {}
+    record Sample(int attempts, int failed, int slow, boolean isWarming) {}
 
     private static final long FIRST_PENALTY_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long LONGEST_PENALTY_NANOS = Duration.ofMinutes(1).toNanos();
@@ -27,6 +27,20 @@ public final class ReplicaScore {
     private long penaltyNanos;
     private volatile long penaltyEndNanos;
     private volatile @Nullable CallEvent verdict;
+    private volatile @Nullable SlowStart slowStart;
+
+    /** Null unless the replica warms up. */
+    public @Nullable SlowStart slowStart() {
+        return slowStart;
+    }
+
+    /** The slow calls of a warm-up are forgotten at its end. */
+    public synchronized void setWarming(boolean isWarming) {
+        if (isWarming != (slowStart != null)) {
+            slowStart = isWarming ? new SlowStart() : null;
+            beginSample();
+        }
+    }
 
     public synchronized void answered(boolean wasSlow) {
         attempts++;
@@ -57,7 +71,7 @@ public final class ReplicaScore {
     }
 
     synchronized Sample sample() {
-        return new Sample(attempts, failed, slow);
+        return new Sample(attempts, failed, slow, slowStart != null);
     }
 
     public synchronized void beginSample() {

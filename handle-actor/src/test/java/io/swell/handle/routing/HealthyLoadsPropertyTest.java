@@ -14,7 +14,8 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The control for all that refuses, reorders or avoids. A drawn load is first played on a plain queue with the same slots. Each
@@ -48,11 +49,12 @@ class HealthyLoadsPropertyTest {
         void call(Source source, Work work, Runnable answered);
     }
 
-    @Test
-    void whatAPlainQueueAnswersInTimeIsAnsweredInTime() {
+    @ParameterizedTest(name = "half of the replicas warm up, but are as fast: {0}")
+    @ValueSource(booleans = {false, true})
+    void whatAPlainQueueAnswersInTimeIsAnsweredInTime(boolean warmUp) {
         List<String> failed = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
-            List<String> lost = play(new SplittableRandom(seed));
+            List<String> lost = play(new SplittableRandom(seed), warmUp);
             if (!lost.isEmpty()) {
                 failed.add("seed " + seed + " lost " + lost.size() + ", first " + lost.get(0));
             }
@@ -60,7 +62,7 @@ class HealthyLoadsPropertyTest {
         assertThat(failed).as("%d of %d loads", failed.size(), SEEDS).isEmpty();
     }
 
-    private static List<String> play(RandomGenerator chance) {
+    private static List<String> play(RandomGenerator chance, boolean warmUp) {
         int replicas = chance.nextInt(1, 6);
         int slots = chance.nextInt(1, 6);
         SimulatedCalls swell = new SimulatedCalls();
@@ -73,8 +75,13 @@ class HealthyLoadsPropertyTest {
                 swell.run(0, slots);
                 swell.clock.after(period.startNanos(), () -> swell.run(replicas, slots));
             }
+            swell.replicas().stream().limit(replicas / 2).forEach(replica -> {
+                replica.setWarming(false);
+                replica.setWarming(warmUp);
+            });
             new Callers(period, replicas * slots, swell.clock, (source, work, answered) -> {
-                        long timeout = longest[source.number()] * 21 / 20;
+                        // A short wait for a warm replica changes the order in which clients call again.
+                        long timeout = longest[source.number()] * (warmUp ? 25 : 21) / 20;
                         swell.call(source.handle(), work, source.priority(), timeout, outcome -> {
                             if (outcome instanceof RequestOutcome.Failure failure
                                     && !(failure instanceof RequestOutcome.HandlerFailed)) {

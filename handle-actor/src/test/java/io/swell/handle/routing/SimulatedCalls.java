@@ -54,6 +54,8 @@ final class SimulatedCalls {
     /** Whether handlers stop when their callers give up. */
     boolean handlersStop;
 
+    int maxQueued = -1;
+
     HandleSettings settings = DrivenHandle.SETTINGS;
 
     private final Map<Integer, Handle> handles = new HashMap<>();
@@ -63,7 +65,7 @@ final class SimulatedCalls {
 
     /** Replaces all replicas by new ones. */
     void run(int replicas, int slots) {
-        RoutingLimits limits = new RoutingLimits(slots, -1, Optional.empty());
+        RoutingLimits limits = new RoutingLimits(slots, maxQueued, Optional.empty());
         table = new RunningReplicas(
                 1, Availability.DEPLOYED, "", limits, Loads.replicas(replicas), line, history, null);
         handles.values().forEach(handle -> handle.turn(() -> handle.route(table, clock.now)));

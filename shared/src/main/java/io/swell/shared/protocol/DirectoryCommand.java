@@ -1,6 +1,9 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -74,7 +77,17 @@ public sealed interface DirectoryCommand {
         }
     }
 
-    record ReplicaAddress(ReplicaId replica, ActorRef<ReplicaCommand> ref) {}
+    /** A replica, its actor, and whether its code still warms up. */
+    record ReplicaAddress(
+            ReplicaId replica, ActorRef<ReplicaCommand> ref, @JsonInclude(Include.NON_DEFAULT) boolean warming) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public ReplicaAddress {}
+
+        public ReplicaAddress(ReplicaId replica, ActorRef<ReplicaCommand> ref) {
+            this(replica, ref, false);
+        }
+    }
 
     /** Whether a request should wait for a replica. */
     enum Availability {

@@ -25,8 +25,13 @@ public record ReplicaPlace(Parent parent, String name, int uid) {
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     public record Parent(int number, String path) {}
 
-    /** A replica and its address. */
-    public record Located(ReplicaId replica, ReplicaPlace place) {}
+    /** A replica, its address, and whether its code still warms up. */
+    public record Located(ReplicaId replica, ReplicaPlace place, boolean warming) {
+
+        public Located(ReplicaId replica, ReplicaPlace place) {
+            this(replica, place, false);
+        }
+    }
 
     /**
      * Converts a ref to an address.

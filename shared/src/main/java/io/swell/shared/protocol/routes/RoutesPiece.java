@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,11 +33,15 @@ public final class RoutesPiece {
     private static final ObjectMapper CBOR =
             new CBORMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
-    /** A decoded piece. */
-    record Content(RoutesColumns columns, RoutingConfig routing) {}
+    /**
+     * A decoded piece.
+     *
+     * @param warming the rows of the added replicas that warm up; a third CBOR value if there are any, which 0.4 does not read
+     */
+    record Content(RoutesColumns columns, RoutingConfig routing, BitSet warming) {}
 
     /**
-     * A second CBOR value after the columns, unless the routing is the default. Older versions refuse further columns, but do
+     * A second CBOR value after the columns, left out if it is the default and the last. Older versions refuse further columns, but do
      * not read past them.
      *
      * @param hedgePercentile 0 for none
@@ -100,8 +105,15 @@ public final class RoutesPiece {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             CBOR.writeValue(
                     bytes, RoutesColumns.of(deployment, availability, detail, limits, complete, added, removed));
-            if (!limits.routing().equals(RoutingConfig.DEFAULT)) {
+            BitSet warming = new BitSet();
+            for (int row = 0; row < added.size(); row++) {
+                warming.set(row, added.get(row).warming());
+            }
+            if (!limits.routing().equals(RoutingConfig.DEFAULT) || !warming.isEmpty()) {
                 CBOR.writeValue(bytes, Trailer.of(limits.routing()));
+            }
+            if (!warming.isEmpty()) {
+                CBOR.writeValue(bytes, warming.toByteArray());
             }
             return new RoutesPiece(bytes.toByteArray());
         } catch (IOException e) {
@@ -122,7 +134,8 @@ public final class RoutesPiece {
                     columns,
                     values.nextToken() == null
                             ? RoutingConfig.DEFAULT
-                            : CBOR.readValue(values, Trailer.class).routing());
+                            : CBOR.readValue(values, Trailer.class).routing(),
+                    values.nextToken() == null ? new BitSet() : BitSet.valueOf(values.getBinaryValue()));
         } catch (IOException e) {
             throw new IllegalArgumentException("routes cannot be read", e);
         }

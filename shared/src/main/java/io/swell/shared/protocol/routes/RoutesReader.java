@@ -45,7 +45,8 @@ public final class RoutesReader {
             }
             ReplicaId replica = columns.replica(row);
             String ref = ReplicaPlace.ref(replica, path, columns.names()[row], columns.uids()[row]);
-            added.add(new ReplicaAddress(replica, resolver.resolveActorRef(ref)));
+            added.add(new ReplicaAddress(
+                    replica, resolver.resolveActorRef(ref), content.warming().get(row)));
         }
         List<ReplicaId> removed = new ArrayList<>();
         for (String suffix : columns.removed()) {

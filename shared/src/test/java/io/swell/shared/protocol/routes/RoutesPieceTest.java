@@ -2,11 +2,14 @@ package io.swell.shared.protocol.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,29 @@ class RoutesPieceTest {
     void carriesTheRouting() {
         assertThat(piece(ROUTING).content().routing()).isEqualTo(ROUTING);
         assertThat(piece(RoutingConfig.DEFAULT).content().routing()).isEqualTo(RoutingConfig.DEFAULT);
+    }
+
+    @Test
+    void carriesWarmingReplicasBehindAllThatOlderVersionsRead() throws IOException {
+        DeploymentId echo = new DeploymentId("echo");
+        ReplicaPlace place = new ReplicaPlace(new ReplicaPlace.Parent(1, "akka://swell/host"), "a", 0);
+        RoutesPiece piece = RoutesPiece.of(
+                echo,
+                Availability.DEPLOYED,
+                "",
+                new RoutingLimits(7, -1, Optional.empty()),
+                true,
+                List.of(
+                        new Located(new ReplicaId(echo, "a"), place),
+                        new Located(new ReplicaId(echo, "b"), place, true)),
+                List.of());
+
+        assertThat(piece.content().warming().stream()).containsExactly(1);
+        try (JsonParser older = new CBORMapper().createParser(piece.toWire())) {
+            assertThat(older.readValueAs(RoutesColumns.class).added()).hasSize(2);
+            older.nextToken();
+            assertThat(older.readValueAs(RoutesPiece.Trailer.class).routing()).isEqualTo(RoutingConfig.DEFAULT);
+        }
     }
 
     @Test
