@@ -59,6 +59,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
+import io.swell.shared.transport.SampleCall;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,6 +137,7 @@ public final class ProcessParts implements HandleRegistry {
         KeyLookups.get(system)
                 .countWith((deployment, wasLoaded) ->
                         parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
+        SampleCall.runInBackground(system);
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);

@@ -242,6 +242,9 @@ public final class PayloadChannel implements Extension {
         List<akka.actor.ActorRef> ordinary = IntStream.range(0, lanes)
                 .mapToObj(lane -> actor(address + "/system" + (lanes == 1 ? "" : "#" + (lanes + lane))))
                 .toList();
+        // Artery connects on first use, in each direction. With this question and its answer, no call has to wait for
+        // that.
+        Patterns.ask(ordinary.get(0), new Identify("connect"), LONGEST_TIMEOUT);
         List<akka.actor.ActorRef> large = List.of(actor(address + PATH));
         return new Peer(
                 new Outlet(ordinaryLimits, outlet -> mark(address, ordinary, outlet, FIRST_TIMEOUT), waitingBytes),

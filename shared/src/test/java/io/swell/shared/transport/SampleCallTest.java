@@ -1,0 +1,21 @@
+package io.swell.shared.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import java.io.NotSerializableException;
+import org.junit.jupiter.api.Test;
+
+class SampleCallTest {
+
+    // A node only logs a failure, so nothing else would notice one.
+    @Test
+    void passesThroughAllCodecs() throws NotSerializableException {
+        ActorTestKit kit = ActorTestKit.create();
+        try {
+            assertThat(new SampleCall(kit.system()).echo("tea")).isEqualTo("tea");
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+}
