@@ -89,7 +89,7 @@ public final class ControlLoop {
             autoscaler.takePolicyStates(nowMicros).forEach(memory::save);
             nodes.settle(nowMicros);
         }
-        fleet.plan(nowMicros).forEach(this::order);
+        fleet.plan(nowMicros).forEach(operation -> order(operation, nowMicros));
         fleet.takeQuestions().forEach(this::ask);
         boolean again = observe();
         // Before all hosts have reported, handles would be told that replicas they use are gone.
@@ -110,7 +110,7 @@ public final class ControlLoop {
         }
     }
 
-    private void order(ReplicaOperation operation) {
+    private void order(ReplicaOperation operation, long nowMicros) {
         ActorRef<HostCommand> host = state.hosts().host(operation.host());
         if (host == null) {
             return; // The order is repeated after the host's next report.
@@ -129,7 +129,8 @@ public final class ControlLoop {
                                 state.term(),
                                 start.replica(),
                                 DeployedSpecs.spec(config),
-                                config.measuresSlots() ? slots.of(config.id()) : 0),
+                                config.measuresSlots() ? slots.of(config.id()) : 0,
+                                usualCallMicros(config.id(), nowMicros)),
                         host);
             }
         } else if (operation instanceof ReplicaOperation.Reconfigure order) {
@@ -150,6 +151,11 @@ public final class ControlLoop {
         } else if (operation instanceof ReplicaOperation.Stop stop) {
             channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);
         }
+    }
+
+    /** 0 without recent calls. Workers have none: they take jobs at their own speed. */
+    private long usualCallMicros(DeploymentId deployment, long nowMicros) {
+        return fleet.hasWorkers(deployment) ? 0 : autoscaler.usualCallMicros(deployment, nowMicros);
     }
 
     private void ask(ReplicaFleet.Question question) {

@@ -104,6 +104,7 @@ public final class HostBook {
                 replica.blockedMillis(),
                 replica.cycle(),
                 replica.reconfigurable(),
-                replica.onlyLocal());
+                replica.onlyLocal(),
+                replica.warming());
     }
 }

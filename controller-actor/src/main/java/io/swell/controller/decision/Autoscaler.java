@@ -220,6 +220,17 @@ public final class Autoscaler {
         return taken;
     }
 
+    /** How long the deployment's recent calls took at its replicas; 0 if none has ended. */
+    public long usualCallMicros(DeploymentId deployment, long nowMicros) {
+        return deployments.find(deployment) == null
+                ? 0
+                : of(deployment)
+                        .bottleneck()
+                        .recent(nowMicros)
+                        .map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds())))
+                        .orElse(0L);
+    }
+
     private void touchIfCustom(DeploymentId deployment) {
         Scaled scaled = deployments.find(deployment);
         if (scaled != null && scaled.state.policy().isCustom()) {

@@ -55,6 +55,9 @@ public final class CanaryTrials {
     /** The latest counts of each process, by trial. */
     private final Map<DeploymentId, Map<ActorRef<DirectoryCommand>, CanaryCounts>> counts = new HashMap<>();
 
+    /** A trial lasts longer by the warm-up of its replicas, in which their timeouts do not count. */
+    private final Map<DeploymentId, Long> extraMillis = new HashMap<>();
+
     /** Until 0, no trial ends because its time is over: counts of its calls may be missing after a fail-over. */
     private int checksToCatchUp;
 
@@ -103,6 +106,7 @@ public final class CanaryTrials {
     /** Calls no longer go to the trial's replicas, which are about to drain. */
     private void forget(DeploymentId id) {
         counts.remove(id);
+        extraMillis.remove(id);
         tell(id, 0, List.of());
     }
 
@@ -139,7 +143,13 @@ public final class CanaryTrials {
 
     private boolean check(DeploymentId id, long nowMicros) {
         Canary canary = deployments.trial(id).orElseThrow();
-        boolean isTimeOver = checksToCatchUp == 0 && wallMillis.getAsLong() >= canary.untilMillis();
+        boolean warmsUp = fleet.tried(id).stream().anyMatch(RoutableReplica::isWarming);
+        if (warmsUp) {
+            extraMillis.merge(id, INTERVAL.toMillis(), Long::sum);
+        }
+        boolean isTimeOver = checksToCatchUp == 0
+                && !warmsUp
+                && wallMillis.getAsLong() - extraMillis.getOrDefault(id, 0L) >= canary.untilMillis();
         CanaryVerdict verdict = CanaryVerdict.of(sum(id, true), sum(id, false), fleet.trialTrouble(id), isTimeOver)
                 .withShortage(fleet.tried(id).isEmpty() ? fleet.trialShortage(id) : "");
         if (verdict.state() == State.RUNS) {
@@ -197,7 +207,9 @@ public final class CanaryTrials {
         return place == null
                 ? Stream.empty()
                 : Stream.of(new ReplicaAddress(
-                        replica.replica(), resolver.resolveActorRef(place.refOf(replica.replica()))));
+                        replica.replica(),
+                        resolver.resolveActorRef(place.refOf(replica.replica())),
+                        replica.isWarming()));
     }
 
     private Calls sum(DeploymentId id, boolean tried) {

@@ -80,6 +80,10 @@ final class DeploymentReconciler {
         }
     }
 
+    boolean hasWorkers(DeploymentId deployment) {
+        return workers.contains(deployment);
+    }
+
     void endUnwanted(DeploymentState deployment, long now) {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
         endOverdue(deployment, now);

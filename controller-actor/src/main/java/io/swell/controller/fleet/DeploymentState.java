@@ -383,9 +383,9 @@ final class DeploymentState {
         add(replica);
     }
 
-    /** Whether a replica beyond the target starts. */
+    /** Whether a replica beyond the target starts or warms up. */
     boolean isMoving() {
-        return mover != null && mover.isStarting();
+        return mover != null && (mover.isStarting() || mover.isWarming());
     }
 
     /** Whether the replica beyond the target serves. */

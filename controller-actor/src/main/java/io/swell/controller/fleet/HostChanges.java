@@ -78,6 +78,7 @@ public record HostChanges(
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
      * @param isReconfigurable whether it can take another {@code handler-config}
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
+     * @param isWarming whether its code is still slow, since it is new in its JVM
      */
     public record ObservedReplica(
             ReplicaId replica,
@@ -89,9 +90,10 @@ public record HostChanges(
             long blockedMillis,
             String cycle,
             boolean isReconfigurable,
-            String onlyLocal) {
+            String onlyLocal,
+            boolean isWarming) {
 
-        /** Without a finding about local calls. */
+        /** Warm, and without a finding about local calls. */
         public ObservedReplica(
                 ReplicaId replica,
                 String version,
@@ -102,7 +104,18 @@ public record HostChanges(
                 long blockedMillis,
                 String cycle,
                 boolean isReconfigurable) {
-            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, isReconfigurable, "");
+            this(
+                    replica,
+                    version,
+                    phase,
+                    detail,
+                    place,
+                    requestsAtRisk,
+                    blockedMillis,
+                    cycle,
+                    isReconfigurable,
+                    "",
+                    false);
         }
 
         /** A replica that cannot be reconfigured. */
@@ -115,7 +128,7 @@ public record HostChanges(
                 OptionalInt requestsAtRisk,
                 long blockedMillis,
                 String cycle) {
-            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false, "");
+            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false);
         }
     }
 }

@@ -54,7 +54,8 @@ final class Observations {
         replica.setBlockedMillis(observed.blockedMillis());
         replica.setOnlyLocal(observed.onlyLocal());
         replica.setCycle(observed.cycle());
-        if (replica.setConfiguration(observed.version(), observed.isReconfigurable())) {
+        boolean hasOtherWarmth = replica.setWarming(observed.isWarming());
+        if (replica.setConfiguration(observed.version(), observed.isReconfigurable()) || hasOtherWarmth) {
             attention.touch(deployment.id());
             attention.routingChanged(deployment.id());
         }

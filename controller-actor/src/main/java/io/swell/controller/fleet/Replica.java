@@ -29,6 +29,7 @@ final class Replica {
     private String onlyLocal = "";
     private String flaw = "";
     private boolean isReconfigurable;
+    private boolean isWarming;
     private boolean hasGrown;
     private boolean hasOutgrownHost;
     private @Nullable ReplicaPlace place;
@@ -120,6 +121,18 @@ final class Replica {
 
     boolean isRunning() {
         return life instanceof Running;
+    }
+
+    /** Whether it runs, but is still slow. */
+    boolean isWarming() {
+        return isWarming && isRunning();
+    }
+
+    /** Returns whether that is a change. */
+    boolean setWarming(boolean reported) {
+        boolean isNews = isWarming != reported;
+        isWarming = reported;
+        return isNews;
     }
 
     boolean isDraining() {

@@ -455,6 +455,16 @@ public final class ReplicaFleet {
         reconciler.setWorkers(deployment, areWorkers);
     }
 
+    /** Running replicas whose code is still slow. */
+    public int warming(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null ? 0 : state.count(Replica::isWarming);
+    }
+
+    public boolean hasWorkers(DeploymentId deployment) {
+        return reconciler.hasWorkers(deployment);
+    }
+
     /** Sets the size of a scale target, which counts as its running replicas; empty if it is none any more. */
     public void setTargetSize(DeploymentId deployment, OptionalInt size) {
         size.ifPresentOrElse(known -> targetSizes.put(deployment, known), () -> targetSizes.remove(deployment));

@@ -132,7 +132,10 @@ final class RollingUpdate {
      * the room that was made before, only replicas that do not work go.
      */
     static List<List<Replica>> makeRoom(DeploymentState deployment, Hosts hosts) {
-        if (deployment.pending() == 0 || isUnsettled(deployment) || awaitsNode(deployment, hosts)) {
+        if (deployment.pending() == 0
+                || isUnsettled(deployment)
+                || awaitsWarmth(deployment)
+                || awaitsNode(deployment, hosts)) {
             return List.of();
         }
         List<Replica> candidates = VictimOrder.rank(deployment.replicas(isOutdated(deployment)
@@ -148,6 +151,16 @@ final class RollingUpdate {
                         .thenComparingInt(RollingUpdate::requestsAtRisk))
                 .limit(Math.min(deployment.pending(), surge(deployment.target())))
                 .toList();
+    }
+
+    /** Whether the replicas that must go serve better than cold ones: all of them work, and not all are cold themselves. */
+    private static boolean awaitsWarmth(DeploymentState deployment) {
+        if (deployment.count(Replica::isWarming) == 0) {
+            return false;
+        }
+        List<Replica> old = deployment.replicas(r -> r.isRunning() && (r.mustMove() || deployment.isOutdated(r)));
+        return old.stream().allMatch(r -> r.flaw().isEmpty() && r.host().isReachable())
+                && !old.stream().allMatch(Replica::isWarming);
     }
 
     private static boolean isSome(int count, int all) {
@@ -197,7 +210,7 @@ final class RollingUpdate {
      * @param slow of these, how many have taken long; see {@link LongStart}
      * @param stuck of these, how many have taken very long
      * @param running of the current version
-     * @param ready running replicas whose hosts can be reached
+     * @param ready running replicas whose hosts can be reached, and that are warm if that is awaited
      * @param outdated running replicas that must be replaced for another reason, such as an older version
      * @param leaving running on hosts that leave or are closed
      */
@@ -211,6 +224,7 @@ final class RollingUpdate {
             int ready = 0;
             int outdated = 0;
             int leaving = 0;
+            boolean awaitsWarmth = awaitsWarmth(deployment);
             for (Replica replica : deployment.replicas()) {
                 if (deployment.isTried(replica)) {
                     continue;
@@ -225,7 +239,7 @@ final class RollingUpdate {
                     stuck += LongStart.STUCK.is(replica, now) ? 1 : 0;
                 } else if (replica.isRunning()) {
                     running++;
-                    ready += replica.host().isReachable() ? 1 : 0;
+                    ready += replica.host().isReachable() && !(awaitsWarmth && replica.isWarming()) ? 1 : 0;
                 }
             }
             return new Census(

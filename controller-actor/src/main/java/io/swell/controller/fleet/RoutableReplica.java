@@ -12,14 +12,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param place address of its actor
  * @param hostReachable false while the cluster cannot reach its host; handles prefer others
+ * @param isWarming whether its code is still slow; handles give it fewer calls
  */
-public record RoutableReplica(ReplicaId replica, ProcessId host, boolean hostReachable, @Nullable ReplicaPlace place) {
+public record RoutableReplica(
+        ReplicaId replica, ProcessId host, boolean hostReachable, @Nullable ReplicaPlace place, boolean isWarming) {
 
     /** The running replicas of the version on trial, or else all others; in order of replica. */
     static List<RoutableReplica> of(DeploymentState deployment, boolean onTrial) {
         return deployment.replicas(replica -> replica.isRunning() && deployment.isTried(replica) == onTrial).stream()
                 .map(replica -> new RoutableReplica(
-                        replica.id(), replica.host().id(), replica.host().isReachable(), replica.place()))
+                        replica.id(),
+                        replica.host().id(),
+                        replica.host().isReachable(),
+                        replica.place(),
+                        replica.isWarming()))
                 .sorted(Comparator.comparing(RoutableReplica::replica))
                 .toList();
     }

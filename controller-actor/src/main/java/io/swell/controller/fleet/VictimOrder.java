@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Chooses which replicas a downscale removes. Which replicas go first when there are too many: those still starting (no request uses
  * them), then those on hosts that cannot be reached, then those that hang, then those on nodes that are to be retired, then those of
- * the most crowded zone, then those with the fewest requests that a drain might lose, then those on the emptiest node of a pool (so
+ * the most crowded zone, then those with the fewest requests that a drain might lose, then those that warm up, then those on the emptiest node of a pool (so
  * that it can go), then those on the most crowded host (what is left stays spread), then the newest.
  */
 final class VictimOrder {
@@ -45,6 +45,7 @@ final class VictimOrder {
                         .thenComparing(replica -> replica.host().isReachable())
                         .thenComparing(VictimOrder::works)
                         .thenComparingInt(Replica::requestsAtRisk)
+                        .thenComparing(replica -> !replica.isWarming())
                         .thenComparing(Replica::host, emptiestFirst)
                         .thenComparing(
                                 Comparator.<Replica>comparingInt(levels::get).reversed())

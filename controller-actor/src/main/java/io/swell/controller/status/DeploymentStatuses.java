@@ -79,7 +79,8 @@ final class DeploymentStatuses {
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
                 performance(config, scaler.bottleneck(), nowMicros),
-                config.autoscaling().minReplicas() == config.autoscaling().maxReplicas());
+                config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
+                fleet.warming(config.id()));
     }
 
     private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {

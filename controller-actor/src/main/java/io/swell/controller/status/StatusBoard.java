@@ -216,7 +216,7 @@ public final class StatusBoard {
         for (RoutableReplica replica : fleet.routable(deployment)) {
             ReplicaPlace place = replica.place();
             if (place != null) {
-                located.add(new Located(replica.replica(), place));
+                located.add(new Located(replica.replica(), place, replica.isWarming()));
             }
         }
         return located;

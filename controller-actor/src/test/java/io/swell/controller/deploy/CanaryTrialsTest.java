@@ -20,6 +20,7 @@ import io.swell.shared.protocol.ControllerCommand.Calls;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
 import io.swell.shared.protocol.ControllerCommand.HandlersChecked;
+import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.TryReplicas;
@@ -96,6 +97,36 @@ class CanaryTrialsTest {
         ReplicaId drained = cluster.expectHost(DrainReplica.class).replica();
         assertThat(drained).isEqualTo(first.replica()).isNotEqualTo(tried.replica());
         assertThat(applied().trial()).isEqualTo(Trial.PASSED);
+    }
+
+    @Test
+    void aTrialLastsLongerByTheWarmUpOfItsReplica() {
+        StartReplica tried = change(OLD.replace("Old", "New"), 60_000);
+        HostedReplica warm = cluster.hosted(tried, ReplicaPhase.RUNNING);
+        HostedReplica cold = new HostedReplica(
+                warm.replica(),
+                warm.version(),
+                warm.phase(),
+                "",
+                warm.ref(),
+                warm.requestsAtRisk(),
+                0,
+                "",
+                false,
+                "",
+                true);
+        cluster.report(controller, List.of(cluster.hosted(first, ReplicaPhase.RUNNING), cold));
+        TryReplicas order = expectTrial(1);
+        assertThat(order.replicas().get(0).warming()).isTrue();
+        count(order, new Calls(30, 0), new Calls(270, 0));
+
+        aheadMillis.set(60_000);
+        expectTrial(1);
+        assertThat(applied().trial()).isEqualTo(Trial.RUNS);
+
+        cluster.report(controller, List.of(cluster.hosted(first, ReplicaPhase.RUNNING), warm));
+        aheadMillis.set(600_000);
+        assertThat(cluster.expectHost(DrainReplica.class).replica()).isEqualTo(first.replica());
     }
 
     /** A custom policy that may be missing on the node of the next controller. */

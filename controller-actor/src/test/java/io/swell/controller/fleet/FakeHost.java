@@ -28,6 +28,7 @@ final class FakeHost {
     final Map<ReplicaId, ObservedReplica> replicas = new TreeMap<>();
     ResourceAmounts resources;
     boolean leaving;
+    private boolean isCold;
     /** Requests in progress by replica; null for a host that does not count them. */
     @Nullable
     Map<ReplicaId, Integer> busy;
@@ -96,7 +97,7 @@ final class FakeHost {
 
     private ObservedReplica counted(ObservedReplica replica) {
         Map<ReplicaId, Integer> known = busy;
-        return known == null
+        return known == null && !isCold
                 ? replica
                 : new ObservedReplica(
                         replica.replica(),
@@ -104,14 +105,23 @@ final class FakeHost {
                         replica.phase(),
                         replica.detail(),
                         null,
-                        OptionalInt.of(known.getOrDefault(replica.replica(), 0)),
+                        known == null ? OptionalInt.empty() : OptionalInt.of(known.getOrDefault(replica.replica(), 0)),
                         replica.blockedMillis(),
-                        "");
+                        "",
+                        false,
+                        "",
+                        isCold);
     }
 
     void lose(ReplicaId replica) {
         replicas.remove(replica);
         unheard.changed(replica);
+    }
+
+    /** Sets whether its replicas warm up. */
+    void setCold(boolean cold) {
+        isCold = cold;
+        replicas.keySet().forEach(unheard::changed);
     }
 
     void leave() {

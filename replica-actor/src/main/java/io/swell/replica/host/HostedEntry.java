@@ -26,6 +26,7 @@ public final class HostedEntry {
     private final ReplicaSpec spec;
     private final ActorRef<ReplicaCommand> ref;
     private final RequestGauge gauge;
+    private final WarmUp warmUp;
     private ReplicaPhase phase = ReplicaPhase.STARTING;
     private String detail = "";
     private long blockedMillis;
@@ -37,12 +38,13 @@ public final class HostedEntry {
     private boolean withoutDeadline;
     private boolean living = true;
 
-    HostedEntry(ReplicaId replica, ReplicaSpec spec, ActorRef<ReplicaCommand> ref, RequestGauge gauge) {
+    HostedEntry(ReplicaId replica, ReplicaSpec spec, ActorRef<ReplicaCommand> ref, RequestGauge gauge, WarmUp warmUp) {
         this.replica = replica;
         this.spec = spec;
         this.version = spec.version();
         this.ref = ref;
         this.gauge = gauge;
+        this.warmUp = warmUp;
     }
 
     ReplicaId replica() {
@@ -63,6 +65,14 @@ public final class HostedEntry {
 
     RequestGauge gauge() {
         return gauge;
+    }
+
+    WarmUp warmUp() {
+        return warmUp;
+    }
+
+    boolean isWarming() {
+        return takesRequests() && !warmUp.isOver();
     }
 
     ReplicaPhase phase() {
@@ -205,6 +215,7 @@ public final class HostedEntry {
                 blockedMillis,
                 cycle,
                 isReconfigurable,
-                onlyLocal);
+                onlyLocal,
+                isWarming());
     }
 }

@@ -97,6 +97,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private enum Tick implements HostCommand.Local {
         READ_METRICS,
+        CHECK_WARMTH,
         COUNT_REQUESTS,
         CALLS_HAVE_STOPPED,
         CONTROLLER_IS_SILENT,
@@ -124,6 +125,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final HostReports reports;
     private final HostMetricsBook metrics;
     private final UserDispatchers dispatchers;
+    private final WarmUps warmUps;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
     private final Set<String> warnedOfValues = new HashSet<>();
@@ -158,6 +160,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
+        this.warmUps = new WarmUps(inventory, settings.maxWarmUp());
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
         context.spawn(LateRequests.create(context.getSelf().path()), "late-requests");
@@ -203,6 +206,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
                 .onMessageEquals(Tick.READ_METRICS, this::onReadMetrics)
+                .onMessageEquals(Tick.CHECK_WARMTH, this::onCheckWarmth)
                 .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
                 .onMessageEquals(Tick.CONTROLLER_IS_SILENT, () -> departure.hasAnswer() ? this : drainByItself())
                 .onMessageEquals(Tick.REPLACEMENT_TIME_PASSED, this::drainByItself)
@@ -242,15 +246,19 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             journal.starts(replica, order.spec().version());
             memory.ifPresent(it -> it.starts(replica));
-            RequestGauge gauge = new RequestGauge(
-                    order.spec().gracefulShutdownTimeout(),
-                    System::nanoTime,
-                    nanos -> listener.served(replica.deployment(), nanos));
+            WarmUp warmUp = warmUps.of(order);
+            RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {
+                warmUp.served(nanos);
+                listener.served(replica.deployment(), nanos);
+            });
             gauge.setMeasuredSlots(order.measuredSlots());
             if (order.measuredSlots() > 0) { // the host reports one number for all
                 inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());
             }
-            inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge));
+            inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge, warmUp));
+            if (!warmUp.isOver() && !timers.isTimerActive(Tick.CHECK_WARMTH)) {
+                timers.startTimerWithFixedDelay(Tick.CHECK_WARMTH, WarmUps.INTERVAL);
+            }
         }
         return reportChange(replica);
     }
@@ -265,6 +273,14 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         ReplicaActor.props(dispatchers.of(replica.deployment())));
         getContext().watch(ref);
         return ref;
+    }
+
+    private Behavior<HostCommand> onCheckWarmth() {
+        warmUps.check().forEach(reports::changed);
+        if (!warmUps.areUnderWay()) {
+            timers.cancel(Tick.CHECK_WARMTH);
+        }
+        return this;
     }
 
     private Behavior<HostCommand> onReconfigure(ReconfigureReplica order) {

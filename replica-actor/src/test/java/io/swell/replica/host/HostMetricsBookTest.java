@@ -29,7 +29,11 @@ final class HostMetricsBookTest {
 
     private ReplicaMetrics running(ReplicaId replica) {
         HostedEntry entry = new HostedEntry(
-                replica, TestSystems.spec(1), TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge());
+                replica,
+                TestSystems.spec(1),
+                TestInbox.<ReplicaCommand>create().getRef(),
+                TestSystems.gauge(),
+                new WarmUp(Duration.ZERO, Duration.ZERO));
         entry.started();
         inventory.add(entry);
         ReplicaMetrics metrics = new ReplicaMetrics(first -> {});
@@ -106,7 +110,11 @@ final class HostMetricsBookTest {
     @Test
     void metricsOfAStartingReplicaDoNotCountYet() {
         inventory.add(new HostedEntry(
-                A, TestSystems.spec(1), TestInbox.<ReplicaCommand>create().getRef(), TestSystems.gauge()));
+                A,
+                TestSystems.spec(1),
+                TestInbox.<ReplicaCommand>create().getRef(),
+                TestSystems.gauge(),
+                new WarmUp(Duration.ZERO, Duration.ZERO)));
         ReplicaMetrics metrics = new ReplicaMetrics(first -> {});
         metrics.record("backlog", 1);
         book.begin(new ReplicaNews.Records(A, metrics));

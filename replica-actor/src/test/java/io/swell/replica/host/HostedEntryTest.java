@@ -12,13 +12,18 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.ReplicaCommand;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class HostedEntryTest {
 
     private final TestInbox<ReplicaCommand> ref = TestInbox.create();
-    private final HostedEntry entry =
-            new HostedEntry(TestSystems.replica("a"), TestSystems.spec(1), ref.getRef(), TestSystems.gauge());
+    private final HostedEntry entry = new HostedEntry(
+            TestSystems.replica("a"),
+            TestSystems.spec(1),
+            ref.getRef(),
+            TestSystems.gauge(),
+            new WarmUp(Duration.ZERO, Duration.ZERO));
 
     private ReplicaPhase phase() {
         return entry.toReport().phase();
@@ -50,8 +55,12 @@ final class HostedEntryTest {
 
     @Test
     void distinguishesAFailedStartFromACrash() {
-        HostedEntry other =
-                new HostedEntry(TestSystems.replica("b"), TestSystems.spec(1), ref.getRef(), TestSystems.gauge());
+        HostedEntry other = new HostedEntry(
+                TestSystems.replica("b"),
+                TestSystems.spec(1),
+                ref.getRef(),
+                TestSystems.gauge(),
+                new WarmUp(Duration.ZERO, Duration.ZERO));
         other.started();
 
         assertThat(entry.failed("no model")).isTrue();

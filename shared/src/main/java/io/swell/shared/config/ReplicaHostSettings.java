@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param zone nodes that may fail together have the same one; empty for none
  * @param processorGuard whether concurrency is limited while many threads wait for a processor
  * @param servesCallers whether calls enter the cluster through this process
+ * @param maxWarmUp after which code counts as warm in any case; 0 if it does from the start
  */
 public record ReplicaHostSettings(
         ResourceAmounts resources,
@@ -31,7 +32,8 @@ public record ReplicaHostSettings(
         String nodeId,
         String zone,
         boolean processorGuard,
-        boolean servesCallers) {
+        boolean servesCallers,
+        Duration maxWarmUp) {
 
     /** Share of the heap at which a node is full. The collector and the calls in progress need the rest. */
     public static final double FULL_HEAP = 0.8;
@@ -56,11 +58,36 @@ public record ReplicaHostSettings(
                 .timer("report-interval", reportInterval)
                 .notBlank("dispatcher", dispatcher)
                 .timerOrZero("replacement-timeout", replacementTimeout)
+                .timerOrZero("max-warm-up", maxWarmUp)
                 .that(pool.isEmpty() || DeploymentId.isLegal(pool), "pool", DeploymentId.RULE, pool)
                 .that(pool.isEmpty() || !nodeId.isBlank(), "node-id", "must be set if pool is", "''", "pool")
                 .that(nodeId.length() <= LONGEST_ID, "node-id", "must have at most 253 characters", nodeId)
                 .that(zone.length() <= LONGEST_ID, "zone", "must have at most 253 characters", zone)
                 .orThrow();
+    }
+
+    /** With the default limit of a warm-up. */
+    public ReplicaHostSettings(
+            ResourceAmounts resources,
+            Duration reportInterval,
+            String dispatcher,
+            Duration replacementTimeout,
+            String pool,
+            String nodeId,
+            String zone,
+            boolean processorGuard,
+            boolean servesCallers) {
+        this(
+                resources,
+                reportInterval,
+                dispatcher,
+                replacementTimeout,
+                pool,
+                nodeId,
+                zone,
+                processorGuard,
+                servesCallers,
+                Duration.ofSeconds(60));
     }
 
     /** Of a process without callers of its own. */
@@ -122,6 +149,7 @@ public record ReplicaHostSettings(
                 section.read("node-id", NAME),
                 section.read("zone", NAME),
                 section.read("processor-guard", ValueType.TRUTH),
-                section.read("serves-callers", ValueType.TRUTH)));
+                section.read("serves-callers", ValueType.TRUTH),
+                section.duration("max-warm-up")));
     }
 }

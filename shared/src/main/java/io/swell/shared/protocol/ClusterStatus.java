@@ -52,6 +52,7 @@ public record ClusterStatus(
      * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
      * @param performance empty without requests in the last minute, and from a controller of version 0.2
      * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
+     * @param warming running replicas whose code is still slow; 0 from a controller of version 0.4
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -75,7 +76,58 @@ public record ClusterStatus(
             Optional<Explanation> explanation,
             long deadJobs,
             Optional<Performance> performance,
-            boolean fixed) {
+            boolean fixed,
+            int warming) {
+
+        /** Without replicas that warm up. */
+        public DeploymentStatus(
+                DeploymentId deployment,
+                int queued,
+                int ongoing,
+                double desired,
+                int target,
+                int starting,
+                int running,
+                int draining,
+                int pending,
+                List<String> hosts,
+                DirectoryCommand.Availability health,
+                String detail,
+                String policy,
+                Optional<OrderStatus> order,
+                String reason,
+                List<DecisionStatus> decisions,
+                boolean degraded,
+                Optional<AppliedStatus> applied,
+                Optional<Explanation> explanation,
+                long deadJobs,
+                Optional<Performance> performance,
+                boolean fixed) {
+            this(
+                    deployment,
+                    queued,
+                    ongoing,
+                    desired,
+                    target,
+                    starting,
+                    running,
+                    draining,
+                    pending,
+                    hosts,
+                    health,
+                    detail,
+                    policy,
+                    order,
+                    reason,
+                    decisions,
+                    degraded,
+                    applied,
+                    explanation,
+                    deadJobs,
+                    performance,
+                    fixed,
+                    0);
+        }
 
         /** Without dead jobs and performance. */
         public DeploymentStatus(
@@ -228,7 +280,8 @@ public record ClusterStatus(
                     explanation,
                     deadJobs,
                     performance,
-                    fixed);
+                    fixed,
+                    warming);
         }
     }
 

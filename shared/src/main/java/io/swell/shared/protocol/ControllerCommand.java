@@ -125,6 +125,7 @@ public sealed interface ControllerCommand {
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none
      * @param reconfigurable whether it can take another {@code handler-config}; false after it has failed to
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
+     * @param warming whether its code is still slow, since it is new in this JVM
      */
     record HostedReplica(
             ReplicaId replica,
@@ -136,10 +137,37 @@ public sealed interface ControllerCommand {
             @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
             @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal) {
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal,
+            @JsonInclude(Include.NON_DEFAULT) boolean warming) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
+
+        /** A warm replica. */
+        public HostedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                ActorRef<ReplicaCommand> ref,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle,
+                boolean reconfigurable,
+                String onlyLocal) {
+            this(
+                    replica,
+                    version,
+                    phase,
+                    detail,
+                    ref,
+                    requestsAtRisk,
+                    blockedMillis,
+                    cycle,
+                    reconfigurable,
+                    onlyLocal,
+                    false);
+        }
 
         /** Without a finding about local calls. */
         public HostedReplica(

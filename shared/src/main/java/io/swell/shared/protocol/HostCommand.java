@@ -21,15 +21,20 @@ public sealed interface HostCommand {
      */
     record IntroduceController(Term term, ActorRef<ControllerCommand> controller) implements HostCommand, WireMessage {}
 
-    /** {@code measuredSlots} are the first of {@link SetSlots}; 0 for a fixed {@code max-ongoing-requests}. */
-    record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots)
+    /**
+     * Start a replica.
+     *
+     * @param measuredSlots the first of {@link SetSlots}; 0 for a fixed {@code max-ongoing-requests}
+     * @param usualCallMicros how long the deployment's recent calls took at its replicas; 0 if it had none, and so needs no warm-up
+     */
+    record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots, long usualCallMicros)
             implements HostCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public StartReplica {}
 
         public StartReplica(Term term, ReplicaId replica, ReplicaSpec spec) {
-            this(term, replica, spec, 0);
+            this(term, replica, spec, 0, 0);
         }
     }
 

@@ -203,7 +203,7 @@ class WireRoundTripTest {
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
-                        prefix + "HostCommand$StartReplica[term, replica, spec, measuredSlots]",
+                        prefix + "HostCommand$StartReplica[term, replica, spec, measuredSlots, usualCallMicros]",
                         prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline, awaitsCalls]",
                         prefix + "HostCommand$SealHost[term, staysReady]",
                         prefix + "HostCommand$StopReplica[term, replica]",

@@ -1,0 +1,81 @@
+package io.swell.replica.host;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a deployment's code is warm in this JVM: when, for some seconds, its calls took about their usual time and the JIT
+ * compiler had little to do. Neither is enough alone. Times stay level for long while the compiler takes half of a CPU, and the
+ * compiler knows nothing of empty caches.
+ *
+ * <p>Replicas count their calls from any thread.
+ */
+final class WarmUp {
+
+    /** Longer than one large compilation, since the JVM counts that only at its end. */
+    private static final long PERIOD_NANOS = Duration.ofSeconds(4).toNanos();
+
+    private static final int FEWEST_CALLS = 5;
+
+    /** A period with fewer calls ends after this time. Code that had none would not become warm by waiting. */
+    private static final long IDLE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** Share of the time. Rarely used code keeps the compiler at a tenth or more for long, and gains little. */
+    private static final double QUIET_COMPILER = 0.25;
+
+    /** Leaves room for a slower machine, and for chance. */
+    private static final int TIMES_THE_USUAL = 2;
+
+    /** The usual time may be that of calls within one JVM, which need no decoding. */
+    private static final long DECODING_NANOS = Duration.ofMillis(1).toNanos();
+
+    /** @param compiledNanos how long the JIT compiler has worked so far */
+    record Reading(long nowNanos, long compiledNanos) {}
+
+    private final long usualNanos;
+    private final long limitNanos;
+    private volatile boolean isOver;
+    private @Nullable Reading periodStart;
+    private long beganNanos;
+    private int calls;
+    private long callNanos;
+
+    /** There is no warm-up if either time is zero. */
+    WarmUp(Duration usualCall, Duration limit) {
+        this.usualNanos = usualCall.toNanos();
+        this.limitNanos = limit.toNanos();
+        this.isOver = usualCall.isZero() || limit.isZero();
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    void served(long tookNanos) {
+        if (!isOver) {
+            synchronized (this) {
+                calls++;
+                callNanos += tookNanos;
+            }
+        }
+    }
+
+    /** To be called about once a second while a replica runs. */
+    synchronized void check(Reading now, boolean hasOngoingCalls) {
+        if (periodStart == null) {
+            periodStart = now;
+            beganNanos = now.nowNanos();
+        }
+        long period = now.nowNanos() - periodStart.nowNanos();
+        if (now.nowNanos() - beganNanos >= limitNanos) {
+            isOver = true;
+        } else if (calls >= FEWEST_CALLS ? period >= PERIOD_NANOS : period >= IDLE_NANOS && !hasOngoingCalls) {
+            isOver |= calls == 0
+                    || (callNanos / calls <= TIMES_THE_USUAL * usualNanos + DECODING_NANOS
+                            && (double) (now.compiledNanos() - periodStart.compiledNanos()) / period <= QUIET_COMPILER);
+            periodStart = now;
+            calls = 0;
+            callNanos = 0;
+        }
+    }
+}
