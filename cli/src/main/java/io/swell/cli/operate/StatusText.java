@@ -88,6 +88,7 @@ final class StatusText {
                 ">desired",
                 ">target",
                 ">running",
+                ">warming",
                 ">starting",
                 ">draining",
                 ">pending",
@@ -108,6 +109,7 @@ final class StatusText {
                     desired(each.desired()),
                     each.target(),
                     observed.running(),
+                    observed.warming(),
                     observed.starting(),
                     observed.draining(),
                     observed.pending(),
@@ -118,7 +120,7 @@ final class StatusText {
                             : "applied, version " + each.applied().version());
         }
         // With all columns it is wider than most terminals.
-        return table.withoutEmptyColumns("dead jobs", "starting", "draining", "pending", "override")
+        return table.withoutEmptyColumns("dead jobs", "warming", "starting", "draining", "pending", "override")
                 .lines();
     }
 

@@ -323,7 +323,8 @@ export function deployment(name) {
     fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
     say(declare, sentence(status.performance?.cpuAdvice ?? ""));
     state.dataset.state = detail.state ?? "idle";
-    say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")} · ${status.fixed ? "a fixed number" : "policy " + status.policy}`);
+    const warming = status.observed.warming > 0 ? `, ${count(status.observed.warming)} warming up` : "";
+    say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")}${warming} · ${status.fixed ? "a fixed number" : "policy " + status.policy}`);
     const isShort = status.observed.running < status.target;
     say(outcome, isShort ? `Should have ${plural(status.target, "replica")}, has ${count(status.observed.running)}. ` : `Holds ${plural(status.target, "replica")}. `);
     say(reason, sentence(unbroken(status.explanation.cause)));

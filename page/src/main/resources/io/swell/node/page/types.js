@@ -3,6 +3,7 @@
 /**
  * @typedef {object} Replicas
  * @property {number} running
+ * @property {number} warming of those that run
  * @property {number} starting
  * @property {number} draining
  * @property {number} pending needed, but no node has room for them

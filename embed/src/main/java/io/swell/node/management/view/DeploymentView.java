@@ -74,8 +74,18 @@ public record DeploymentView(
      * Replicas by state.
      *
      * @param pending needed, but no host has room for them
+     * @param warming running replicas whose code is still slow
      */
-    public record Observed(int running, int starting, int draining, int pending) {}
+    public record Observed(int running, int starting, int draining, int pending, Integer warming) {
+
+        public Observed {
+            warming = Objects.requireNonNullElse(warming, 0); // absent in answers of version 0.4
+        }
+
+        public Observed(int running, int starting, int draining, int pending) {
+            this(running, starting, draining, pending, 0);
+        }
+    }
 
     /**
      * A manual order.
@@ -146,7 +156,8 @@ public record DeploymentView(
                 status.queued(),
                 number(status.desired()),
                 status.target(),
-                new Observed(status.running(), status.starting(), status.draining(), status.pending()),
+                new Observed(
+                        status.running(), status.starting(), status.draining(), status.pending(), status.warming()),
                 status.hosts(),
                 status.order().map(Order::of).orElse(null),
                 status.reason(),

@@ -78,9 +78,14 @@ public record RowView(
                 deployment.order(),
                 problem.isEmpty() ? deployment.reason() : problem,
                 problem.isEmpty()
-                        ? dead(deployment.countDeadJobs())
+                        ? warming(deployment.observed().warming())
+                                + dead(deployment.countDeadJobs())
                                 + deployment.explanation().summary()
                         : problem);
+    }
+
+    private static String warming(int replicas) {
+        return replicas == 0 ? "" : replicas + " warming up · ";
     }
 
     private static String dead(long jobs) {
@@ -100,7 +105,10 @@ public record RowView(
         if (deployment.order() != null) {
             return State.HELD;
         }
-        if (replicas.starting() > 0 || replicas.draining() > 0 || replicas.running() != deployment.target()) {
+        if (replicas.starting() > 0
+                || replicas.warming() > 0
+                || replicas.draining() > 0
+                || replicas.running() != deployment.target()) {
             return State.SCALING;
         }
         return deployment.target() == 0 && deployment.ongoing() == 0 ? State.IDLE : State.STEADY;
