@@ -1,6 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.nodes.ColdNodes;
 import io.swell.bench.nodes.NodeKills;
 import io.swell.bench.nodes.NodeLoop;
 import io.swell.bench.nodes.QuietFleet;
@@ -114,6 +115,7 @@ public final class BenchMain {
         benches.put("worker-faults", new WorkerFaults());
         benches.put("full-database", new FullDatabase());
         benches.put("nodes", new NodeLoop());
+        benches.put("warm-up", new ColdNodes());
         benches.put("node-kills", new NodeKills());
         benches.put("quiet-fleet", new QuietFleet());
         benches.put("jmh", new Steps());
