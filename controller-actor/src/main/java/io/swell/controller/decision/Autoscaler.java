@@ -222,13 +222,16 @@ public final class Autoscaler {
 
     /** How long the deployment's recent calls took at its replicas; 0 if none has ended. */
     public long usualCallMicros(DeploymentId deployment, long nowMicros) {
-        return deployments.find(deployment) == null
-                ? 0
-                : of(deployment)
-                        .bottleneck()
-                        .recent(nowMicros)
-                        .map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds())))
-                        .orElse(0L);
+        Scaled scaled = deployments.find(deployment);
+return scaled == null ? 0 : scaled.state.usualCallMicros(nowMicros);
+}
+
+/** Sets how many of the running replicas warm up. It counts from the deployment's next decision on. */
+public void observeWarming(DeploymentId deployment, int replicas) {
+Scaled scaled = deployments.find(deployment);
+if (scaled != null) {
+scaled.state.cold().setWarming(replicas);
+}
     }
 
     private void touchIfCustom(DeploymentId deployment) {
@@ -287,7 +290,7 @@ public final class Autoscaler {
                 nowMicros,
                 scaled.load.queued(),
                 scaled.load.ongoing(),
-                scaled.load.integralMicros(nowMicros),
+                scaled.load.integralMicros(nowMicros) - scaled.state.cold().totalMicros(),
                 scaled.running,
                 lastCoverage,
                 scaled.load,

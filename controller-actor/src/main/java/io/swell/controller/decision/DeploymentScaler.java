@@ -34,6 +34,7 @@ public final class DeploymentScaler {
     private final ArrayDeque<Decision> history = new ArrayDeque<>(1);
     private final int historyLength;
     private final BottleneckWatch bottleneck = new BottleneckWatch();
+    private final ColdCalls cold = new ColdCalls();
 
     private DecisionRules rules;
     private DeploymentSlots slots;
@@ -68,7 +69,7 @@ public final class DeploymentScaler {
      * @param integralMicros as it was <em>before</em> the reports of this instant; then what they correct counts as recent
      */
     void sample(long nowMicros, long integralMicros) {
-        window.sample(nowMicros, integralMicros);
+        window.sample(nowMicros, integralMicros - cold.totalMicros());
     }
 
     /** Notes the answers and their times, before a decision. */
@@ -88,15 +89,28 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
+        cold.watch(totals, () -> usualCallMicros(nowMicros));
+        slots.setColdShare(cold.share());
         // Slots are tested before replicas, and never both together.
         boolean isContended = slots.limit() == SlotLimit.CONTENTION;
         slots.watch(totals, bottleneck.limit() == null);
         if (slots.isOnTrial() && !(isContended && bottleneck.finding().isPresent())) {
             bottleneck.standBack();
+} else if (cold.areUnderWay()) {
+bottleneck.interrupt();
         } else {
             bottleneck.watch(
                     totals, slots.isOnTrial() || slots.clearsQueue() ? null : experimentTerms(running, nowMicros));
         }
+    }
+
+    ColdCalls cold() {
+        return cold;
+    }
+
+    /** How long its recent calls took at its replicas; 0 if none has ended. */
+    long usualCallMicros(long nowMicros) {
+        return bottleneck.recent(nowMicros).map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds()))).orElse(0L);
     }
 
     /** How many calls its replicas can take. */
@@ -406,13 +420,13 @@ public final class DeploymentScaler {
     }
 
     /**
-     * Tells its policy how long a node takes to start.
+     * Tells its policy how long a node takes to start, and adds the time that its code takes to warm up there.
      *
      * @param seconds 0 if no pool adds nodes for it
      * @param isWaiting whether replicas wait for one now
      */
     public void nodeStart(double seconds, boolean isWaiting) {
-        policy.nodeStart(seconds, isWaiting);
+        policy.nodeStart(seconds == 0 ? 0 : seconds + cold.warmUpSeconds(), isWaiting);
     }
 
     /** Replicas that its policy wanted last, before delays, bounds and budgets. */

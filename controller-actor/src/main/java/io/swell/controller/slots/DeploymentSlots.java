@@ -40,6 +40,7 @@ public final class DeploymentSlots {
     private double passedOverSeconds;
 
     private boolean clearsQueue;
+    private double coldShare;
 
     public DeploymentSlots(SlotConfig config) {
         this.config = config;
@@ -56,6 +57,11 @@ public final class DeploymentSlots {
 
     public CallUse use() {
         return use;
+    }
+
+    /** Sets the share of the calls' time that is due to a warm-up. Such calls say nothing about the slots or the CPU that are needed. */
+    public void setColdShare(double share) {
+        coldShare = share;
     }
 
     /** Takes in what the hosts have measured. */
@@ -82,7 +88,9 @@ public final class DeploymentSlots {
                 >= (now.hasNewsSince(before) ? SHORTEST_WINDOW_MICROS : LONGEST_WINDOW_MICROS)) {
             last = now;
             Window window = Window.between(before, now, before.queued() > 0 && isFull(now));
-            profile.add(window, use);
+            if (coldShare == 0 || !profile.isMeasured()) {
+profile.add(window, use);
+}
             passedOverSeconds = window.hasQueue() && !isFull(now) ? passedOverSeconds + window.seconds() : 0;
             if (measured != null && now.replicas() > 0) {
                 measure(measured, window, now, mayChange);
@@ -109,7 +117,7 @@ public final class DeploymentSlots {
             if (profile.isMature() || use.cpu() > config.cpu() / 4) {
                 slots.fitCpu(fitting());
             }
-            slots.watch(window, now.replicas(), use.heapFill());
+            slots.watch(window, now.replicas(), use.heapFill(), coldShare > 0);
         }
     }
 
@@ -167,7 +175,7 @@ public final class DeploymentSlots {
     public double busyByCpu(double calls) {
         return config.cpu() == 0
                 ? 0
-                : Math.min(use.cpu(), MOST_CPU_PER_CALL * Math.max(1, config.cpu()) * calls)
+                : Math.min((1 - coldShare) * use.cpu(), MOST_CPU_PER_CALL * Math.max(1, config.cpu()) * calls)
                         / (FULL_CPU * config.cpu());
     }
 

@@ -109,7 +109,7 @@ final class MeasuredSlots {
      * @param latest is saturated if the slots were full and calls waited
      * @param replicas at least 1
      */
-    void watch(Window latest, int replicas, double heapFill) {
+    void watch(Window latest, int replicas, double heapFill, boolean hasColdCalls) {
         pausedSeconds += latest.seconds();
         if (heapFill > HEAP_AIM) {
             relieveHeap(latest.atOnce() / replicas);
@@ -126,7 +126,7 @@ final class MeasuredSlots {
         if (growth < MARGIN && latest.isSaturated() && slots < reach()) {
             setCeiling(slots, true);
         } else if (window.hasTurnedOver(LEAST_ANSWERS)) {
-            judge(replicas, growth);
+            judge(replicas, growth, hasColdCalls);
             window = Window.EMPTY;
         } else if (latest.isSaturated() && hasLongCalls(replicas)) {
             slots = (int) Math.min(reach(), Math.min(2, growth) * slots);
@@ -146,10 +146,10 @@ final class MeasuredSlots {
         }
     }
 
-    private void judge(int replicas, double growth) {
+    private void judge(int replicas, double growth, boolean hasColdCalls) {
         double concurrency = window.atOnce() / replicas;
         double slowdown = usual.observe(window);
-        boolean isSlow = slowdown > SLOW;
+        boolean isSlow = slowdown > SLOW && !hasColdCalls;
         boolean isFull = window.isSaturated();
         slowSeconds = Math.max(0, isSlow ? slowSeconds + window.seconds() : slowSeconds - window.seconds());
         boolean staysSlow = slowSeconds >= Math.max(PATIENCE_SECONDS, 20 * usual.seconds());
