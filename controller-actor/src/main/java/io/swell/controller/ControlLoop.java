@@ -170,7 +170,7 @@ public final class ControlLoop {
         boolean hasChanged = false;
         for (DeploymentId changed : fleet.takeRoutingChanges()) {
             routes.changed(changed);
-autoscaler.observeWarming(changed, fleet.warming(changed));
+            autoscaler.observeWarming(changed, fleet.warming(changed));
             hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
         }
         return hasChanged;

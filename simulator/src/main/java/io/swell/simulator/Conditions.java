@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param handles over which the requests are spread evenly; with more of them, a burst is reported later
  * @param backend what the handlers share
  * @param cpu processors that a replica reserves; they matter for requests with a CPU time
+ * @param warmUp for which code is slower in a new JVM; only simulations with nodes have JVMs
  */
 public record Conditions(
         int slots,
@@ -28,7 +29,8 @@ public record Conditions(
         MeasuredStarts measuredStarts,
         int handles,
         Backend backend,
-        double cpu) {
+        double cpu,
+        Duration warmUp) {
 
     /** The slots of a pod whose requests have CPU times: the default of Tomcat and Jetty. */
     public static final int POD_THREADS = 200;
@@ -65,7 +67,8 @@ public record Conditions(
                 measuredStarts,
                 handles,
                 Backend.UNLIMITED,
-                1);
+                1,
+                Duration.ZERO);
     }
 
     /** Every start takes the same time, and there is one handle. */
@@ -103,17 +106,47 @@ public record Conditions(
 
     public Conditions withWarmReplicas(int replicas) {
         return new Conditions(
-                slots, coldStart, slo, minReplicas, maxReplicas, replicas, measuredStarts, handles, backend, cpu);
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                replicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                warmUp);
     }
 
     public Conditions withBackend(Backend shared) {
         return new Conditions(
-                slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, shared, cpu);
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                shared,
+                cpu,
+                warmUp);
     }
 
     public Conditions withSlots(int each) {
         return new Conditions(
-                each, coldStart, slo, minReplicas, maxReplicas, warmReplicas, measuredStarts, handles, backend, cpu);
+                each,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                warmUp);
     }
 
     /** With the processors that the deployment's replicas reserve, or with one if they reserve none. */
@@ -128,7 +161,8 @@ public record Conditions(
                 measuredStarts,
                 handles,
                 backend,
-                cpuOf(config));
+                cpuOf(config),
+                warmUp);
     }
 
     private static double cpuOf(DeploymentConfig config) {
@@ -152,8 +186,33 @@ public record Conditions(
                 1, Math.min(most, Math.ceil(processors * trace.work() / Math.max(1e-9, trace.cpuWork()) - 0.1)));
     }
 
+    public Conditions withWarmUp(Duration time) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                time);
+    }
+
+    public double warmUpSeconds() {
+        return seconds(warmUp);
+    }
+
+    /** When code is warm that begins to run in a new JVM now. What runs before the load begins is warm. */
+    public double warmAt(double now) {
+        return now == 0 ? 0 : now + warmUpSeconds();
+    }
+
     public Conditions withBounds(int fewest, int most) {
-        return new Conditions(slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu);
+        return new Conditions(
+                slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu, warmUp);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
 /** Simulates the requests of one deployment that have a slot. Each computes on its node's {@link Cores}, and then waits, perhaps at a {@link Backend}. */
 final class Execution {
 
-    /** Where a replica's requests run. */
-    private record Site(Cores cores, Backend.Places backend) {}
+    /** How many times slower code is at the start of its warm-up. The factor then falls exponentially to 1. */
+    private static final double COLD = 5;
+
+    /** Where a replica's requests run, and from when on at full speed. */
+    private record Site(Cores cores, Backend.Places backend, double warmAt) {}
 
     private final Trace trace;
     private final Backend backend;
     private final double[] waits;
+    private final double warmUpSeconds;
     private final DepartureHeap departures = new DepartureHeap();
     private final Map<Object, Backend.Places> places = new HashMap<>();
 
@@ -28,14 +32,15 @@ final class Execution {
     private @Nullable Cores next;
     private double cpuSeconds;
 
-    /** @param waits of the requests; those with a CPU time get added what they lose in their slot */
-    Execution(Trace trace, Backend backend, double[] waits) {
+    /** @param waits of the requests; what they lose in their slot, to other requests or to cold code, is added */
+    Execution(Trace trace, Conditions conditions, double[] waits) {
         this.trace = trace;
-        this.backend = backend;
+        this.backend = conditions.backend();
+        this.warmUpSeconds = conditions.warmUpSeconds();
         this.waits = waits;
     }
 
-    void place(int replica, Cores node) {
+    void place(int replica, Cores node, double warmAt) {
         Object owner =
                 switch (backend.scope()) {
                     case CLUSTER -> this;
@@ -45,7 +50,7 @@ final class Execution {
         while (sites.size() <= replica) {
             sites.add(null);
         }
-        sites.set(replica, new Site(node, places.computeIfAbsent(owner, first -> backend.places())));
+        sites.set(replica, new Site(node, places.computeIfAbsent(owner, first -> backend.places()), warmAt));
     }
 
     private Site site(int replica) {
@@ -54,15 +59,18 @@ final class Execution {
 
     void begin(int request, int replica, double now) {
         Site site = site(replica);
+        double cold = now < site.warmAt() ? Math.pow(COLD, (site.warmAt() - now) / warmUpSeconds) - 1 : 0;
         if (!trace.hasCpu()) {
-            departures.add(site.backend().serve(now, trace.service(request)), replica);
+            waits[request] += cold * trace.service(request);
+            departures.add(site.backend().serve(now, (1 + cold) * trace.service(request)), replica);
             return;
         }
         if (site.cores().nextAt() == Double.POSITIVE_INFINITY) {
             active.add(site.cores());
         }
         waits[request] -= now + trace.service(request); // its end is added when that is known
-        site.cores().begin(request, replica, trace.cpu(request), now);
+        site.cores().begin(request, replica, (1 + cold) * trace.cpu(request), now);
+        cpuSeconds += cold * trace.cpu(request);
         findNext();
     }
 

@@ -50,10 +50,10 @@ public final class SimulatedPool {
         this.cpuPerReplica = conditions.cpu();
         this.witness = witness;
         this.waits = new double[trace.size()];
-        this.execution = new Execution(trace, conditions.backend(), waits);
+        this.execution = new Execution(trace, conditions, waits);
         this.target = conditions.warmReplicas();
         for (int i = 0; i < target; i++) {
-            execution.place(nextReplica, reserved);
+            execution.place(nextReplica, reserved, 0);
             running.add(nextReplica++);
         }
         noteProvisioned();
@@ -192,11 +192,11 @@ public final class SimulatedPool {
     }
 
     void ready() {
-        run(starting.pollOldest(), reserved);
+        run(starting.pollOldest(), reserved, 0);
     }
 
-    private void run(int replica, Cores node) {
-        execution.place(replica, node);
+    private void run(int replica, Cores node, double warmAt) {
+        execution.place(replica, node, warmAt);
         running.add(replica);
         resize(reserved, processors());
         changes++;
@@ -205,9 +205,9 @@ public final class SimulatedPool {
     }
 
     /** Adds a replica that was started elsewhere, and returns its number. */
-    int addRunning(Cores node) {
+    int addRunning(Cores node, double warmAt) {
         int replica = nextReplica++;
-        run(replica, node);
+        run(replica, node, warmAt);
         noteProvisioned();
         return replica;
     }

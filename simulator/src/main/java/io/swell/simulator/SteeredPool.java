@@ -36,10 +36,10 @@ public final class SteeredPool {
         nextEvent = Math.min(pool.nextDeparture(), pool.nextArrival());
     }
 
-    /** A replica begins to take requests. Returns its number. */
-    public int add(Cores node) {
+    /** A replica begins to take requests, at full speed from {@code warmAt} on. Returns its number. */
+    public int add(Cores node, double warmAt) {
         pool.advance(now);
-        int replica = pool.addRunning(node);
+        int replica = pool.addRunning(node, warmAt);
         findNextEvent();
         return replica;
     }

@@ -20,6 +20,7 @@ import io.swell.simulator.Contender;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.peers.Baseline;
+import io.swell.simulator.swell.ClusterSimulation.Load;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
 import java.nio.file.Path;
@@ -116,6 +117,13 @@ final class SimulateCommand extends Subcommand {
     private @Nullable String podStart;
 
     @Option(
+            names = "--warm-up",
+            paramLabel = "TIME",
+            description =
+                    "With --node-start: time in which code on a new node or in a new pod goes from a fifth of its speed to all of it (default: 0s).")
+    private @Nullable String warmUp;
+
+    @Option(
             names = "--bottleneck",
             paramLabel = "N",
             description = "The handlers share something, such as a database, that serves N requests concurrently.")
@@ -200,6 +208,8 @@ final class SimulateCommand extends Subcommand {
         Backend backend = bottleneck == null
                 ? Backend.UNLIMITED
                 : Backend.of(flags.wholeNumber("--bottleneck", bottleneck, 1, Integer.MAX_VALUE));
+        flags.require(warmUp == null || nodeStart != null, "--warm-up", "needs --node-start", "given");
+        Duration warming = warmUp == null ? Duration.ZERO : flags.duration("--warm-up", warmUp);
         CostComparison.Choice compared = comparedFleets(flags);
         List<Contender> others = baselines.stream()
                 .filter(name -> joining.isEmpty())
@@ -222,7 +232,10 @@ final class SimulateCommand extends Subcommand {
             CostComparison costs;
             try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
                 cluster.read(sources, law, named, random, progress);
-                costs = cluster.play(cluster.loads(cold, patience, warm), random.nextDouble(), compared, progress);
+                List<Load> loads = cluster.loads(cold, patience, warm).stream()
+                        .map(load -> load.withWarmUp(warming))
+                        .toList();
+                costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }
             show(new ClusterReport(costs));
             return ExitCode.OK;

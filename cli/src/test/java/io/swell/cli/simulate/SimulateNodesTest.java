@@ -68,6 +68,35 @@ class SimulateNodesTest {
     }
 
     @Test
+    void aWarmUpDelaysRequestsOnNewNodesAndPodsButNotInAFixedFleet() throws IOException {
+        String rise = "web=" + load("web", 100, 2, 300, 3, 300, 6, 300, 9);
+        JsonNode without = played("--node-start 10s --warm-replicas 1", rise).get("comparison");
+        JsonNode with =
+                played("--node-start 10s --warm-replicas 1 --warm-up 30s", rise).get("comparison");
+
+        for (String fleet : List.of("/swell", "/kubernetesUsual")) {
+            assertThat(with.at(fleet + "/late").asDouble())
+                    .isGreaterThan(without.at(fleet + "/late").asDouble());
+            assertThat(with.at(fleet + "/launchedNodes").asInt()).isPositive();
+        }
+        assertThat(with.get("fixed")).isEqualTo(without.get("fixed"));
+    }
+
+    @Test
+    void coldCallsStartNoFurtherReplica() throws IOException {
+        String rise = "web=" + load("web", 100, 5, 300, 7);
+        String flags = "--node-start 10s --warm-replicas 3 --baseline none --warm-up 30s";
+        String peak = "/deployments/web/peakReplicas";
+
+        assertThat(simulate(flags, rise).output()).contains("Nodes launched: 1 (Swell).");
+        assertThat(played(flags, rise).at(peak).asInt()).isEqualTo(4);
+        assertThat(played(flags + " --set swell.replica-host.max-warm-up=0", rise)
+                        .at(peak)
+                        .asInt())
+                .isGreaterThan(4);
+    }
+
+    @Test
     void saysWhatAMonthCostsAndThatMaxNodesWasReached() throws IOException {
         assertThat(simulate(
                                 "--node-start 5s --set swell.node-pools.general.max-nodes=1 --warm-replicas 1",

@@ -223,15 +223,15 @@ public final class Autoscaler {
     /** How long the deployment's recent calls took at its replicas; 0 if none has ended. */
     public long usualCallMicros(DeploymentId deployment, long nowMicros) {
         Scaled scaled = deployments.find(deployment);
-return scaled == null ? 0 : scaled.state.usualCallMicros(nowMicros);
-}
+        return scaled == null ? 0 : scaled.state.usualCallMicros(nowMicros);
+    }
 
-/** Sets how many of the running replicas warm up. It counts from the deployment's next decision on. */
-public void observeWarming(DeploymentId deployment, int replicas) {
-Scaled scaled = deployments.find(deployment);
-if (scaled != null) {
-scaled.state.cold().setWarming(replicas);
-}
+    /** Sets how many of the running replicas warm up. It counts from the deployment's next decision on. */
+    public void observeWarming(DeploymentId deployment, int replicas) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled != null) {
+            scaled.state.cold().setWarming(replicas);
+        }
     }
 
     private void touchIfCustom(DeploymentId deployment) {

@@ -1,7 +1,7 @@
 package io.swell.controller.decision;
 
-import java.util.function.LongSupplier;
 import io.swell.controller.bottleneck.Totals;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

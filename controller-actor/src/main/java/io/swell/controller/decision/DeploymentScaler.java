@@ -96,8 +96,8 @@ public final class DeploymentScaler {
         slots.watch(totals, bottleneck.limit() == null);
         if (slots.isOnTrial() && !(isContended && bottleneck.finding().isPresent())) {
             bottleneck.standBack();
-} else if (cold.areUnderWay()) {
-bottleneck.interrupt();
+        } else if (cold.areUnderWay()) {
+            bottleneck.interrupt();
         } else {
             bottleneck.watch(
                     totals, slots.isOnTrial() || slots.clearsQueue() ? null : experimentTerms(running, nowMicros));
@@ -110,7 +110,10 @@ bottleneck.interrupt();
 
     /** How long its recent calls took at its replicas; 0 if none has ended. */
     long usualCallMicros(long nowMicros) {
-        return bottleneck.recent(nowMicros).map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds()))).orElse(0L);
+        return bottleneck
+                .recent(nowMicros)
+                .map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds())))
+                .orElse(0L);
     }
 
     /** How many calls its replicas can take. */

@@ -89,8 +89,8 @@ public final class DeploymentSlots {
             last = now;
             Window window = Window.between(before, now, before.queued() > 0 && isFull(now));
             if (coldShare == 0 || !profile.isMeasured()) {
-profile.add(window, use);
-}
+                profile.add(window, use);
+            }
             passedOverSeconds = window.hasQueue() && !isFull(now) ? passedOverSeconds + window.seconds() : 0;
             if (measured != null && now.replicas() > 0) {
                 measure(measured, window, now, mayChange);

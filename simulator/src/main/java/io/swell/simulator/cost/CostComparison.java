@@ -109,7 +109,12 @@ public record CostComparison(
         }
         Bill bill = outcome.pools().values().stream().map(Usage::paid).reduce(controllers, FleetCost::sum);
         return new FleetCost(
-                FleetCost.Kind.SWELL, "with " + CONTROLLERS + " controllers", bill, lateness, outcome.nodes());
+                FleetCost.Kind.SWELL,
+                "with " + CONTROLLERS + " controllers",
+                bill,
+                lateness,
+                outcome.nodes(),
+                outcome.launched());
     }
 
     private static double addWork(HomedLoad each, NodeSeries series) {

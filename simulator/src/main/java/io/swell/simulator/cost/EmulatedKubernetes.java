@@ -87,6 +87,7 @@ final class EmulatedKubernetes {
         Map<String, Lateness> lateness = new TreeMap<>();
         NodeSeries series = new NodeSeries(seconds);
         Bill bill = new Bill(0, 0);
+        int launched = 0;
         for (NodePoolConfig config : pools) {
             List<HomedLoad> ofPool =
                     loads.stream().filter(each -> each.isIn(config)).toList();
@@ -99,11 +100,13 @@ final class EmulatedKubernetes {
                     .map(each -> new PodSet(each, pool, setting, podStartSeconds(each)))
                     .toList();
             bill = FleetCost.sum(bill, Bill.of(run(pool, sets, series), config.pricePerHour()));
+            launched += pool.launched();
             for (int i = 0; i < sets.size(); i++) {
                 lateness.put(ofPool.get(i).name(), sets.get(i).finish(seconds));
             }
         }
-        return new FleetCost(FleetCost.Kind.KUBERNETES_USUAL, setting.words(), bill, lateness, series.means());
+        return new FleetCost(
+                FleetCost.Kind.KUBERNETES_USUAL, setting.words(), bill, lateness, series.means(), launched);
     }
 
     /** Returns the node-seconds. */

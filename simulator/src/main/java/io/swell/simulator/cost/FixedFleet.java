@@ -42,7 +42,8 @@ final class FixedFleet {
                 nodes + (nodes == 1 ? " node" : " nodes"),
                 bill,
                 lateness,
-                Collections.nCopies(NodeSeries.STEPS, (double) nodes));
+                Collections.nCopies(NodeSeries.STEPS, (double) nodes),
+                0);
     }
 
     /** Packs the largest replicas first, and returns the number of nodes. */

@@ -10,8 +10,10 @@ import java.util.Map;
  * @param setting what was chosen, in a few words
  * @param deployments by name
  * @param nodes over time, in equal steps
+ * @param launched nodes, without those that ran when the load began
  */
-public record FleetCost(Kind kind, String setting, Bill bill, Map<String, Lateness> deployments, List<Double> nodes) {
+public record FleetCost(
+        Kind kind, String setting, Bill bill, Map<String, Lateness> deployments, List<Double> nodes, int launched) {
 
     /** The ways to run a load. */
     public enum Kind {
@@ -34,7 +36,7 @@ public record FleetCost(Kind kind, String setting, Bill bill, Map<String, Latene
     }
 
     FleetCost as(Kind other) {
-        return new FleetCost(other, setting, bill, deployments, nodes);
+        return new FleetCost(other, setting, bill, deployments, nodes, launched);
     }
 
     static Bill sum(Bill one, Bill other) {

@@ -25,7 +25,7 @@ record HomedLoad(Load load, NodeShare footprint) {
 
     /** A new run that begins with so many pods, on as few machines as possible. */
     ServedLoad servedBy(int pods) {
-        if (!load.trace().hasCpu()) {
+        if (!load.trace().hasCpu() && load.conditions().warmUp().isZero()) {
             LoadOnSlots served = new LoadOnSlots(load.trace(), load.conditions());
             served.resize(pods, 0);
             return served;

@@ -64,6 +64,7 @@ final class KarpenterPool {
     private @Nullable Machine surplus;
     private int surplusSince = NEVER;
     private boolean hasChanged = true;
+    private int launched;
 
     KarpenterPool(NodePoolConfig config, int machineStartSeconds) {
         this.config = config;
@@ -76,6 +77,11 @@ final class KarpenterPool {
     /** Including those that start or end. */
     int nodes() {
         return open.size() + (cordoned == null ? 0 : 1) + endsAt.size();
+    }
+
+    /** Without the nodes that ran when the load began. */
+    int launched() {
+        return launched;
     }
 
     void create(Pod pod) {
@@ -172,6 +178,7 @@ final class KarpenterPool {
         for (NodeShare footprint : largestFirst(pending)) {
             if (!footprint.takeFirst(planned) && nodes() < config.maxNodes()) {
                 open.add(new Machine(NodeShare.emptyNode(config), now == 0 ? 0 : now + machineStartSeconds));
+                launched += now == 0 ? 0 : 1;
                 planned.add(NodeShare.emptyNode(config));
                 footprint.take(planned.get(planned.size() - 1), 1);
             }

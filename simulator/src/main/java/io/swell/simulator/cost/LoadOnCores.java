@@ -4,6 +4,7 @@ import io.swell.shared.config.NodePoolConfig;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Cores;
 import io.swell.simulator.Scaler;
+import io.swell.simulator.SimulatedPool;
 import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
 import java.util.HashMap;
@@ -11,13 +12,14 @@ import java.util.Map;
 
 /**
  * Requests with CPU times, in pods of 200 threads. A pod has no CPU limit, and only pods of the same deployment compete for the cores of
- * a machine; both favour the pods.
+ * a machine; both favour the pods. It also serves requests without CPU times if each pod must warm up, with the slots of a replica.
  */
 final class LoadOnCores implements ServedLoad, Scaler {
 
     private final SteeredPool requests;
     private final double sloSeconds;
     private final double cores;
+    private final Conditions conditions;
     private final int capacity;
     private final Map<Object, Cores> machines = new HashMap<>();
     private long startedLate;
@@ -25,14 +27,18 @@ final class LoadOnCores implements ServedLoad, Scaler {
     LoadOnCores(Trace trace, Conditions conditions, NodePoolConfig pool) {
         this.sloSeconds = conditions.sloSeconds();
         this.cores = Cores.of(pool);
-        this.capacity = Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
-        this.requests = new SteeredPool(trace, conditions.withSlots(Conditions.POD_THREADS), this);
+        this.conditions = conditions;
+        this.capacity = !trace.hasCpu()
+                ? conditions.slots()
+                : Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
+        this.requests = new SteeredPool(
+                trace, trace.hasCpu() ? conditions.withSlots(Conditions.POD_THREADS) : conditions, this);
     }
 
     @Override
     public int add(Object machine, double now) {
         playUntil(now);
-        return requests.add(machines.computeIfAbsent(machine, first -> new Cores(cores, now)));
+        return requests.add(machines.computeIfAbsent(machine, first -> new Cores(cores, now)), conditions.warmAt(now));
     }
 
     @Override
@@ -48,7 +54,8 @@ final class LoadOnCores implements ServedLoad, Scaler {
 
     @Override
     public double usedSeconds() {
-        return capacity * requests.state().cpuSeconds();
+        SimulatedPool pods = requests.state();
+        return pods.hasCpu() ? capacity * pods.cpuSeconds() : pods.busySeconds();
     }
 
     @Override

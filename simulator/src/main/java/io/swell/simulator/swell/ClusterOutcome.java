@@ -15,6 +15,7 @@ import java.util.OptionalDouble;
  * @param packedNodeSeconds of the targets, perfectly packed on nodes that come and go at once; empty with several pools
  * @param troubles the first of each pool that had any, such as reaching {@code max-nodes}
  * @param nodes of all pools over time, in equal steps
+ * @param launched nodes, without those that ran when the load began
  */
 public record ClusterOutcome(
         double seconds,
@@ -22,4 +23,5 @@ public record ClusterOutcome(
         Map<String, Usage> pools,
         OptionalDouble packedNodeSeconds,
         Map<String, String> troubles,
-        List<Double> nodes) {}
+        List<Double> nodes,
+        int launched) {}

@@ -15,6 +15,7 @@ import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
 import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,12 @@ import java.util.function.DoubleConsumer;
 public final class ClusterSimulation {
 
     /** A deployment and its requests. The cold start, the warm replicas and the SLO are taken from the conditions. */
-    public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {}
+    public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {
+
+        public Load withWarmUp(Duration time) {
+            return new Load(deployment, trace, conditions.withWarmUp(time));
+        }
+    }
 
     private static final long TURN_MICROS = 100_000;
     private static final int TURNS_PER_SECOND = 10;
@@ -126,6 +132,7 @@ public final class ClusterSimulation {
         }
         Map<String, Usage> pools = new TreeMap<>();
         controller.status().orElseThrow().pools().forEach(pool -> pools.put(pool.name(), pool.usage()));
+        int launched = controller.launched();
         finishRequests();
         return new ClusterOutcome(
                 end,
@@ -136,7 +143,8 @@ public final class ClusterSimulation {
                 pools,
                 pools.size() == 1 ? OptionalDouble.of(packed) : OptionalDouble.empty(),
                 troubles,
-                nodes.means());
+                nodes.means(),
+                launched);
     }
 
     private void turn() {

@@ -58,6 +58,8 @@ final class PlayedController {
     private final ReplicaFleet fleet;
     private final NodeScaler scaler;
     private final long quietMicros;
+    private final Duration maxWarmUp;
+    private final int earlierNodes;
     private final Map<String, NodeListing> listings = new HashMap<>();
     private long offerMicros;
     private long measureMicros;
@@ -78,6 +80,8 @@ final class PlayedController {
             boolean startsAtOnce) {
         this.deployments = deployments;
         this.platform = platform;
+        this.maxWarmUp = settings.replicaHost().maxWarmUp();
+        this.earlierNodes = platform.nodesOrdered;
         this.startsAtOnce = startsAtOnce;
         this.measureMicros = deployments.values().stream().anyMatch(each -> each.hasCpu) ? 0 : Long.MAX_VALUE;
         settings.nodePools().forEach(pool -> pools.put(pool.name(), pool));
@@ -145,7 +149,10 @@ final class PlayedController {
             }
         }
         hasNewsForPlanner |= hostNews != fleet.hostNews();
-        fleet.takeRoutingChanges().forEach(id -> autoscaler.observeRunning(id, fleet.running(id)));
+        fleet.takeRoutingChanges().forEach(id -> {
+            autoscaler.observeRunning(id, fleet.running(id));
+            autoscaler.observeWarming(id, fleet.warming(id));
+        });
     }
 
     private void decide(long now) {
@@ -189,6 +196,11 @@ final class PlayedController {
         return platform.nodes.size();
     }
 
+    /** Without the nodes that it found. */
+    int launched() {
+        return platform.nodesOrdered - earlierNodes;
+    }
+
     /** Empty before the first plan. */
     Optional<NodesStatus> status() {
         return scaler.planner().status();
@@ -216,7 +228,8 @@ final class PlayedController {
         } else if (command instanceof NodeCommand.Call call) {
             NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
             for (int count = ordered(pool); count < call.growTo().orElse(0); count++) {
-                PlayedNode node = new PlayedNode(pool, ++platform.nodesOrdered, after(now, pool.startTime()));
+                PlayedNode node =
+                        new PlayedNode(pool, ++platform.nodesOrdered, after(now, pool.startTime()), maxWarmUp);
                 platform.nodes.put(node.process, node);
             }
             for (PlayedNode node : nodesOf(pool)) {

@@ -10,7 +10,9 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,7 @@ final class PlayedNode {
         final long readyMicros;
         ReplicaPhase phase = ReplicaPhase.STARTING;
         boolean drainsWithoutDeadline;
+        boolean isWarming;
         /** In the deployment's {@link SteeredPool}, once it runs. */
         int number;
 
@@ -51,12 +54,18 @@ final class PlayedNode {
 
     private final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
     private final PlayedProcessors processors;
+    private final double maxWarmUpSeconds;
+
+    /** By deployment, when its code is warm in this JVM, in seconds. */
+    private final Map<PlayedDeployment, Double> warmAt = new HashMap<>();
+
     private boolean isSealed;
     private boolean isChanging;
     private long reportMicros = Long.MIN_VALUE;
     private long sequence;
 
-    PlayedNode(NodePoolConfig pool, int number, long joinsMicros) {
+    PlayedNode(NodePoolConfig pool, int number, long joinsMicros, Duration maxWarmUp) {
+        this.maxWarmUpSeconds = maxWarmUp.toMillis() / 1e3;
         this.id = pool.name() + "-" + number;
         this.process = new ProcessId(id + ":1", number);
         this.pool = pool;
@@ -139,20 +148,45 @@ final class PlayedNode {
 
     private void advance(Hosted replica, long now) {
         if (replica.phase == ReplicaPhase.STARTING && now >= replica.readyMicros) {
-            replica.number = replica.deployment.requests.add(processors.of(replica.deployment));
+            replica.number =
+                    replica.deployment.requests.add(processors.of(replica.deployment), warmAt(replica.deployment));
             replica.phase = ReplicaPhase.RUNNING;
             reportSoon();
         } else if (replica.phase == ReplicaPhase.DRAINING && replica.busy() == 0) {
             replica.phase = ReplicaPhase.DRAINED;
             reportSoon();
         }
-        isChanging |= replica.phase == ReplicaPhase.STARTING || replica.phase == ReplicaPhase.DRAINING;
+        boolean isWarming = replica.phase == ReplicaPhase.RUNNING && isWarming(replica.deployment);
+        if (isWarming != replica.isWarming) {
+            replica.isWarming = isWarming;
+            reportSoon();
+        }
+        isChanging |= isWarming || replica.phase == ReplicaPhase.STARTING || replica.phase == ReplicaPhase.DRAINING;
+    }
+
+    private double warmAt(PlayedDeployment deployment) {
+        return warmAt.computeIfAbsent(deployment, first -> first.conditions.warmAt(first.requests.now()));
+    }
+
+    private boolean isWarming(PlayedDeployment deployment) {
+        double beyondLimit = Math.max(0, deployment.conditions.warmUpSeconds() - maxWarmUpSeconds);
+        return deployment.requests.now() < warmAt(deployment) - beyondLimit;
     }
 
     private HostChanges inventory() {
         List<ObservedReplica> observed = new ArrayList<>();
         replicas.forEach((name, replica) -> observed.add(new ObservedReplica(
-                name, replica.version, replica.phase, "", null, OptionalInt.of(replica.busy()), 0, "")));
+                name,
+                replica.version,
+                replica.phase,
+                "",
+                null,
+                OptionalInt.of(replica.busy()),
+                0,
+                "",
+                false,
+                "",
+                replica.isWarming)));
         HostNode node = new HostNode(
                 pool.name(),
                 id,

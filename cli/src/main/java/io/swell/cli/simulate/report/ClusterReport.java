@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats a simulation of all deployments on their node pools, and what the same load costs without Swell. */
@@ -75,9 +76,18 @@ public final class ClusterReport {
         return lines;
     }
 
-    /** Sentences on which fleet is the cheapest, and on the price of a month. */
+    /** Sentences on which fleet is the cheapest, on the nodes that each launches, and on the price of a month. */
     public List<String> conclusions() {
-        return Stream.concat(verdict().stream(), month().stream()).toList();
+        return Stream.of(verdict(), List.of(launches()), month())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private String launches() {
+        return fleets().stream()
+                .filter(each -> each.kind() != Kind.FIXED)
+                .map(each -> each.launched() + " (" + name(each.kind()) + ")")
+                .collect(Collectors.joining(", ", "Nodes launched: ", "."));
     }
 
     /** Late requests, work and reserve of each deployment. */
@@ -321,6 +331,7 @@ public final class ClusterReport {
                     .put("price", each.bill().price())
                     .put("late", each.total().share())
                     .put("keepsPromise", each.total().keepsPromise())
+                    .put("launchedNodes", each.launched())
                     .put("brokenPromises", each.brokenPromises())
                     .putPOJO("nodes", each.nodes());
         }
