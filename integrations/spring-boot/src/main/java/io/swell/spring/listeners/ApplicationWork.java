@@ -1,0 +1,149 @@
+package io.swell.spring.listeners;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
+
+/** Finishes what the application does outside of replicas: the jobs of its listeners, and its scheduled and asynchronous methods. */
+public final class ApplicationWork implements ApplicationListener<ContextRefreshedEvent> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationWork.class);
+    private static final long POLL_MILLIS = 200;
+
+    /** Under these names the libraries tell what a container listens to. */
+    private static final List<String> SOURCES = List.of("queueNames", "containerProperties.topics", "destinationName");
+
+    private final ConfigurableListableBeanFactory beans;
+    private final CountDownLatch starting = new CountDownLatch(1);
+    private final AsyncMethods async;
+    private volatile List<String> awaited = List.of();
+
+    ApplicationWork(ConfigurableListableBeanFactory beans, AsyncMethods async) {
+        this.beans = beans;
+        this.async = async;
+    }
+
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        if (beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory())) {
+            startHasEnded();
+        }
+    }
+
+    /** Until then {@link #finish} waits, or containers would start after it. */
+    public void startHasEnded() {
+        starting.countDown();
+    }
+
+    /** Names what {@link #finish} is waiting for. */
+    public String awaited() {
+        return awaited.stream()
+                .distinct()
+                .sorted()
+                .reduce((some, next) -> some + ", " + next)
+                .orElse("the application's own work");
+    }
+
+    /** A job may depend on what is stopped after it: on a container for replies, or on a method that it has called. */
+    public void finish(Duration longestJob) throws InterruptedException {
+        starting.await();
+        finishContainers(singletons(Lifecycle.class).flatMap(ApplicationWork::registeredIn));
+        finishContainers(singletons(Lifecycle.class)
+                .filter(bean -> Containers.classNames(bean).anyMatch(name -> name.endsWith("ListenerContainer"))));
+        finishMethods(longestJob);
+    }
+
+    private <T> Stream<T> singletons(Class<T> type) {
+        return Stream.of(beans.getSingletonNames())
+                .map(beans::getSingleton)
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    /** The libraries' registries share this property, but no interface. */
+    private static Stream<Lifecycle> registeredIn(Object registry) {
+        return property(registry, "listenerContainers")
+                .filter(Lifecycle.class::isInstance)
+                .map(Lifecycle.class::cast);
+    }
+
+    /** The property's elements, or its single value; none if the bean does not have it. */
+    private static Stream<?> property(Object bean, String path) {
+        BeanWrapper properties = new BeanWrapperImpl(bean);
+        Object value = properties.isReadableProperty(path) ? properties.getPropertyValue(path) : null;
+        if (value instanceof Collection<?> many) {
+            return many.stream();
+        }
+        return value instanceof Object[] many ? Stream.of(many) : Stream.ofNullable(value);
+    }
+
+    private void finishContainers(Stream<Lifecycle> containers) {
+        SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("swell-stop-listener-");
+        threads.setDaemon(true);
+        awaited = new CopyOnWriteArrayList<>();
+        CompletableFuture.allOf(containers
+                        .filter(Lifecycle::isRunning)
+                        .map(container -> CompletableFuture.runAsync(() -> finishContainer(container), threads))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
+    private void finishContainer(Lifecycle container) {
+        String name = "the listener of "
+                + SOURCES.stream()
+                        .flatMap(path -> property(container, path))
+                        .map(Object::toString)
+                        .reduce((some, next) -> some + " and " + next)
+                        .orElse(container.getClass().getSimpleName());
+        awaited.add(name);
+        try {
+            Containers.finish(container);
+        } catch (RuntimeException e) {
+            LOG.warn("Cannot stop {}; this node does not wait for its jobs.", name, e);
+        } finally {
+            awaited.remove(name);
+        }
+    }
+
+    /** Some of these methods never end, so they have a deadline. */
+    private void finishMethods(Duration longestJob) throws InterruptedException {
+        List<ScheduledTask> scheduled = singletons(ScheduledTaskHolder.class)
+                .flatMap(holder -> holder.getScheduledTasks().stream())
+                .toList();
+        scheduled.forEach(task -> task.cancel(false));
+        long beganNanos = System.nanoTime();
+        do {
+            long ended = async.ended();
+            Thread.sleep(POLL_MILLIS);
+            awaited = Stream.concat(
+                            scheduled.stream()
+                                    .filter(task -> task.getTask()
+                                                    .getLastExecutionOutcome()
+                                                    .status()
+                                            == Status.STARTED)
+                                    .map(task -> "@Scheduled " + task),
+                            async.running().map(method -> "@Async " + method))
+                    .toList();
+            if (awaited.isEmpty() && async.ended() == ended) { // otherwise a queued call may be about to begin
+                return;
+            }
+        } while (System.nanoTime() - beganNanos < longestJob.toNanos());
+        LOG.warn("This node no longer waits for {}. Raise swell.longest-job if it would have ended.", awaited());
+    }
+}
