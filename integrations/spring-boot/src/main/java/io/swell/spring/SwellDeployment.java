@@ -15,6 +15,9 @@ import org.springframework.stereotype.Component;
  * <p>Each replica has its own instance, which is destroyed when the replica stops. Besides beans, it can inject its {@link
  * io.swell.replica.ReplicaContext}. Other beans cannot inject an instance: a client of the service takes its place, with its name,
  * qualifiers and order. With {@code swell.enabled=false}, and in a test slice, it is a plain bean.
+ *
+ * <p>It can also stand beside {@code @RabbitListener}, {@code @SqsListener} or {@code @KafkaListener}, on a method of a plain singleton.
+ * Each replica is then one listener container, and the listener's concurrency is the default of {@link #maxOngoingRequests}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,10 +15,13 @@ import io.swell.spring.calls.ApplicationInterceptors;
 import io.swell.spring.checks.BrokenBeans;
 import io.swell.spring.checks.StartChecks;
 import io.swell.spring.json.ApplicationJson;
+import io.swell.spring.listeners.ApplicationWork;
+import io.swell.spring.listeners.ScaledListeners;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.values.SpringValues;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -43,6 +46,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     private final ReplicaInstances instances;
     private final ApplicationInterceptors interceptors;
     private final StartChecks checks;
+    private final ScaledListeners listeners;
+    private final ApplicationWork ownWork;
 
     /** Gets the application's registries at the start. Asking for them earlier is a cycle if a meter's bean has a client. */
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
@@ -61,6 +66,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             Optional<ActorSystem<?>> system) {
         this.beans = beans;
         this.instances = new ReplicaInstances(beans, deployments.all(), events, broken);
+        this.listeners = beans.getBean(ScaledListeners.class);
+        this.ownWork = beans.getBean(ApplicationWork.class);
         try {
             SpringSettings own = SpringSettings.of(settings.get());
             this.interceptors = new ApplicationInterceptors(beans, own, deployments.all(), instances::isWaiting);
@@ -75,6 +82,9 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             NodeBuilder node = system.map(given -> ProgramSystem.node(given, settings))
                     .orElseGet(() -> Swell.node(settings.given()));
             deployments.all().forEach(deployment -> deployment.addTo(node, instances));
+            listeners.addTo(node);
+            node.beforeRemoval(
+                    ownWork::awaited, () -> ownWork.finish(settings.get().getDuration("swell.longest-job")));
             deployments.calledServices().forEach(node::checkService);
             SpringValues.addTo(node, beans, own, deployments);
             ApplicationJson.addTo(node, beans, own);
@@ -93,7 +103,10 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         }
         this.states = new DeploymentStates(
                 swell,
-                deployments.all().stream().map(DeploymentBean::deployment).toList());
+                Stream.concat(
+                                deployments.all().stream().map(DeploymentBean::deployment),
+                                listeners.deployments().stream())
+                        .toList());
     }
 
     Swell swell() {
@@ -118,6 +131,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         beans.getBeanProvider(NodeAvailability.class).ifAvailable(availability -> availability.follow(swell));
         interceptors.findAll();
         checks.afterSingletons(swell, broken);
+        listeners.start(
+                swell.configuredDeployments(), checks.node().outsideTest().isPresent());
         isRunning = true;
         instances.contextStarted(true);
     }
@@ -137,6 +152,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     public void stop() {
         hasEnded = true;
         instances.contextStarted(false);
+        listeners.cancelStart();
+        ownWork.startHasEnded();
         swell.close();
         instances.destroyRest();
         isRunning = false;

@@ -6,6 +6,8 @@ import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.beans.InstanceEvents;
 import io.swell.spring.checks.ClassInjections;
+import io.swell.spring.listeners.ListenersConfiguration;
+import io.swell.spring.listeners.ScaledListeners;
 import io.swell.spring.settings.NodeSettings;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ public class SwellAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty(name = DeploymentBeans.ENABLED, matchIfMissing = true)
+    @Import(ListenersConfiguration.class)
     static class WithNode {
 
         @Bean
@@ -49,14 +52,17 @@ public class SwellAutoConfiguration {
 
         @Bean
         NodeSettings swellConfig(
-                ConfigurableEnvironment environment, DeploymentBeans deployments, ObjectProvider<Launch> launch) {
+                ConfigurableEnvironment environment,
+                DeploymentBeans deployments,
+                ScaledListeners listeners,
+                ObjectProvider<Launch> launch) {
             return Swell.isPoolProcess()
                     ? NodeSettings.ofPoolProcess()
                     : NodeSettings.read(
                             environment,
-                            deployments.all().stream()
+                            listeners.slotsWith(deployments.all().stream()
                                     .collect(Collectors.toMap(DeploymentBean::deployment, bean -> bean.annotation()
-                                            .maxOngoingRequests())),
+                                            .maxOngoingRequests()))),
                             Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
         }
 

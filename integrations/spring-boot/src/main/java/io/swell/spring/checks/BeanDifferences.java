@@ -151,7 +151,7 @@ final class BeanDifferences {
         namesOn(element, MESSAGE_LISTENER)
                 .forEach(it -> found.add(name + ": @" + it
                         + " starts a consumer for each replica, which does not stop with it; " + MOVE
-                        + ", or use a QueueWorker"));
+                        + ", and put @SwellDeployment on the method to scale it"));
         if (!propagatesUser) {
             namesOn(element, NEEDS_USER)
                     .forEach(it -> found.add(name + ": @" + it
