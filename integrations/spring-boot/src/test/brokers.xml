@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.swell</groupId>
+  <artifactId>swell-test-brokers</artifactId>
+  <version>1</version>
+  <description>Class paths for .ci/brokers. Each conflicts with the starter's: by Kafka's version, by Pekko, or by Spring's version.</description>
+  <profiles>
+    <profile>
+      <id>kafka</id>
+      <dependencies>
+        <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.1.1</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>elasticmq</id>
+      <dependencies>
+        <dependency><groupId>org.elasticmq</groupId><artifactId>elasticmq-server_2.13</artifactId><version>1.6.14</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>boot4</id>
+      <dependencyManagement>
+        <dependencies>
+          <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>4.1.0</version><type>pom</type><scope>import</scope></dependency>
+        </dependencies>
+      </dependencyManagement>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-amqp</artifactId></dependency>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId></dependency>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId></dependency>
+        <dependency><groupId>io.awspring.cloud</groupId><artifactId>spring-cloud-aws-sqs</artifactId><version>4.0.0</version></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId></dependency>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
