@@ -1,0 +1,103 @@
+package io.swell.spring.listeners;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.awspring.cloud.sqs.annotation.SqsListener;
+import io.swell.spring.SwellDeployment;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.RetryableTopic;
+
+/** What is read from the annotations, before there is a node or a broker. */
+final class ScaledListenersTest {
+
+    static class Listeners {
+
+        @Bean
+        static SimpleRabbitListenerContainerFactory wide() {
+            SimpleRabbitListenerContainerFactory factory = new SimpleRabbitListenerContainerFactory();
+            factory.setConcurrentConsumers(7);
+            return factory;
+        }
+
+        @SwellDeployment("range")
+        @RabbitListener(queues = "a", concurrency = "${unset:2-8}")
+        void range(String message) {}
+
+        @SwellDeployment("factory")
+        @RabbitListener(queues = "a", containerFactory = "wide")
+        void factory(String message) {}
+
+        @SwellDeployment("expression")
+        @KafkaListener(topics = "a", concurrency = "#{1 + 2}")
+        void expression(String message) {}
+
+        @SwellDeployment("batches")
+        @SqsListener(value = "a", maxConcurrentMessages = "20", maxMessagesPerPoll = "10")
+        void batches(List<String> messages) {}
+
+        @SwellDeployment(value = "own", maxOngoingRequests = 5)
+        @KafkaListener(topics = "a", concurrency = "1")
+        void own(String message) {}
+    }
+
+    static class Wrong {
+
+        @SwellDeployment("a")
+        @JmsListener(destination = "a")
+        void jms(String message) {}
+
+        @SwellDeployment("b")
+        @RabbitListener(queues = "a")
+        CompletableFuture<String> later(String message) {
+            return new CompletableFuture<>();
+        }
+
+        @SwellDeployment("c")
+        @RetryableTopic
+        @KafkaListener(topics = "a")
+        void retried(String message) {}
+    }
+
+    private static ScaledListeners of(Class<?> bean) {
+        try (var context = new AnnotationConfigApplicationContext(bean)) {
+            return new ScaledListeners(context.getBeanFactory());
+        }
+    }
+
+    @Test
+    void theConcurrencyGivesTheSlots() {
+        assertThat(of(Listeners.class).slotsWith(Map.of()))
+                .isEqualTo(Map.of("range", 8, "factory", 7, "expression", 3, "batches", 2, "own", 5));
+    }
+
+    @Test
+    void namesEachMethodThatCannotBeScaled() {
+        assertThatThrownBy(() -> of(Wrong.class))
+                .hasMessageContainingAll(
+                        "Wrong.jms: it needs @RabbitListener",
+                        "Wrong.later: it is asynchronous",
+                        "Wrong.retried: @RetryableTopic");
+    }
+
+    @Test
+    void refusesTheNameOfAnotherDeployment() {
+        assertThatThrownBy(() -> of(Listeners.class).slotsWith(Map.of("own", 0)))
+                .hasMessageContaining("Listeners.own: a bean is the deployment own");
+    }
+
+    @Test
+    void refusesAListenerThatSpringHasNotCreated() {
+        assertThatThrownBy(() -> of(Listeners.class).start(List.of(), false))
+                .hasMessageContaining("Listeners.range: Spring has created no listener");
+    }
+}
