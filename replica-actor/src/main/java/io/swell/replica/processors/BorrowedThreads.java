@@ -1,9 +1,12 @@
 package io.swell.replica.processors;
 
+import java.util.Collections;
+import java.util.Map;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.WeakHashMap;
 
 /**
  * Measures the CPU time of one replica's asynchronous code. A thread that completes a call has worked for it, so the call is charged
@@ -27,7 +30,10 @@ public final class BorrowedThreads {
         }
     }
 
-    private static final ThreadLocal<Account> ACCOUNT = new ThreadLocal<>();
+    /** The common pool erases thread-local values between tasks, so those only spare the lock of this map. */
+private static final Map<Thread, Account> ACCOUNTS = Collections.synchronizedMap(new WeakHashMap<>());
+
+private static final ThreadLocal<Account> ACCOUNT = new ThreadLocal<>();
 
     private final AtomicLong cpuNanos = new AtomicLong();
 
@@ -42,7 +48,7 @@ public final class BorrowedThreads {
         }
         Account account = ACCOUNT.get();
         if (account == null) {
-            account = new Account(Thread.currentThread().getName(), system);
+            account = ACCOUNTS.computeIfAbsent(Thread.currentThread(), thread -> new Account(thread.getName(), system));
             ACCOUNT.set(account);
         }
         if (account.isCharged) {

@@ -1,5 +1,9 @@
 package io.swell.replica.processors;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
@@ -36,7 +40,23 @@ class ChargedCpuTest {
         assertThat(borrowed.takeSeconds(100)).isZero();
     }
 
-    @ParameterizedTest
+    @Test
+void aThreadOfTheCommonPoolIsNotChargedAgainWithItsPast() {
+Map<Thread, Long> used = new ConcurrentHashMap<>();
+for (int call = 0; call < 100; call++) {
+CompletableFuture<Thread> done = new CompletableFuture<>();
+ForkJoinPool.commonPool().execute(() -> {
+borrowed.completes(System.nanoTime() - 60_000_000_000L, "shop");
+used.put(Thread.currentThread(), ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+done.complete(Thread.currentThread());
+});
+done.join();
+}
+
+assertThat(borrowed.takeSeconds(1e6)).isLessThanOrEqualTo(used.values().stream().mapToLong(Long::longValue).sum() / 1e9);
+}
+
+@ParameterizedTest
     @ValueSource(strings = {"http-nio-8080-exec-3", "reactor-http-epoll-2", "shop-akka.actor.default-dispatcher-4"})
     void threadsOfAWebServerOrOfTheActorSystemDoNot(String name) throws InterruptedException {
         computeAndComplete(name);
