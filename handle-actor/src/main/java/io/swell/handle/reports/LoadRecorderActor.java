@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -16,6 +17,8 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.recording.LoadRow;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,8 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
 
     private record Sampled(LoadSample sample) implements Command {}
 
+    private record Used(HostUse use) implements Command {}
+
     private enum Due implements Command {
         INSTANCE
     }
@@ -69,6 +75,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     private int awaited;
 
     private long flushedMillis;
+    private List<HostUse.Share> used = List.of();
     private Map<DeploymentId, Integer> replicas = Map.of();
     private Map<DeploymentId, Integer> writtenReplicas = Map.of();
 
@@ -101,6 +108,9 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
         this.wallMillis = wallMillis;
         this.timers = timers;
         this.samples = context.messageAdapter(LoadSample.class, Sampled::new);
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(HostUse.class, context.messageAdapter(HostUse.class, Used::new)));
         try {
             writer = RecordingWriter.open(file, settings.maxBytes());
             context.getLog().info("Recording the load of this process. file={}", file);
@@ -115,6 +125,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
         return newReceiveBuilder()
                 .onMessage(ReplicasCounted.class, this::onReplicasCounted)
                 .onMessage(Sampled.class, this::onSampled)
+                .onMessage(Used.class, this::onUsed)
                 .onMessage(Due.class, due -> ask())
                 .onMessage(Finish.class, this::onFinish)
                 .onSignal(PostStop.class, signal -> onPostStop())
@@ -149,7 +160,11 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
         boolean flushes = finisher != null
                 || nowMillis - flushedMillis >= settings.flushInterval().toMillis();
         // A histogram is larger than the rest of a row, so there is one for each flush.
-        to.add(sample.with(replicas, writtenReplicas, flushes ? sources.served().take() : List.of()));
+        to.add(sample.with(
+                replicas,
+                writtenReplicas,
+                flushes ? sources.served().take() : List.of(),
+                hosted(nowMillis - sample.fromMillis())));
         writtenReplicas = replicas;
         if (flushes) {
             to.flush();
@@ -159,6 +174,21 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
             long interval = settings.interval().toMillis();
             timers.startSingleTimer(Due.INSTANCE, Due.INSTANCE, Duration.ofMillis(interval - nowMillis % interval));
         }
+    }
+
+    private Behavior<Command> onUsed(Used message) {
+        used = message.use().deployments();
+        return this;
+    }
+
+    private Map<DeploymentId, LoadRow.Hosted> hosted(long millis) {
+        return used.stream()
+                .collect(Collectors.toMap(
+                        HostUse.Share::deployment,
+                        share -> new LoadRow.Hosted(
+                                Math.round(share.calls() * millis),
+                                Math.round(share.cpu() * millis),
+                                Math.round(share.waitingForCpu() * millis))));
     }
 
     private Behavior<Command> onFinish(Finish message) {

@@ -44,6 +44,7 @@ import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.transport.ServiceKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -524,9 +525,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onCheckProcessors(CheckProcessors due) {
-        List<ControllerCommand.HostMetrics> messages = metrics.used(due.processors()
+        HostUse use = due.processors()
                 .check()
-                .withHeapFill(memory.map(HostMemory::fill).orElse(0.0)));
+                .withHeapFill(memory.map(HostMemory::fill).orElse(0.0));
+        getContext().getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
+        List<ControllerCommand.HostMetrics> messages = metrics.used(use);
         link.controller().ifPresent(controller -> messages.forEach(controller::tell));
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();

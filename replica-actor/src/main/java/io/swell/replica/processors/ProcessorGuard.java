@@ -178,7 +178,7 @@ public final class ProcessorGuard {
                 .map(each -> new HostUse.Share(
                         each.getKey(),
                         each.getValue().replicas,
-                        rounded(each.getValue().cpu),
+                        Math.max(0.001, rounded(each.getValue().cpu)),
                         each.getValue().starved.holds,
                         each.getValue().limit,
                         rounded(each.getValue().calls),

@@ -27,6 +27,7 @@ import java.util.List;
  * @param replicas running in the whole cluster at the end of the sample, or {@link #UNKNOWN}
  * @param serviceCounts service times since the last row that has any, for the first buckets of {@link
  *     io.swell.shared.load.WaitHistogram}
+ * @param hosted by the replicas of this process; nothing before format 3
  */
 public record LoadRow(
         DeploymentId deployment,
@@ -38,7 +39,20 @@ public record LoadRow(
         long queuedMicros,
         long lateWaits,
         int replicas,
-        List<Integer> serviceCounts) {
+        List<Integer> serviceCounts,
+        Hosted hosted) {
+
+    /** The time of requests in replicas, and its parts on a CPU and waiting for one. */
+    public record Hosted(long millis, long cpuMillis, long cpuWaitMillis) {
+
+        public static final Hosted NONE = new Hosted(0, 0, 0);
+
+        public Hosted {
+            if (millis < 0 || cpuMillis < 0 || cpuWaitMillis < 0) {
+                throw new IllegalArgumentException("a row must have no negative time");
+            }
+        }
+    }
 
     /** The number of replicas in format 1, and before the controller has sent routes. */
     public static final int UNKNOWN = -1;
@@ -55,6 +69,32 @@ public record LoadRow(
                 || serviceCounts.stream().anyMatch(count -> count < 0)) {
             throw new IllegalArgumentException("a row must have no negative value, has: " + deployment);
         }
+    }
+
+    /** A row with the values of format 2. */
+    public LoadRow(
+            DeploymentId deployment,
+            long arrivals,
+            long completions,
+            long failures,
+            long rejections,
+            long runningMicros,
+            long queuedMicros,
+            long lateWaits,
+            int replicas,
+            List<Integer> serviceCounts) {
+        this(
+                deployment,
+                arrivals,
+                completions,
+                failures,
+                rejections,
+                runningMicros,
+                queuedMicros,
+                lateWaits,
+                replicas,
+                serviceCounts,
+                Hosted.NONE);
     }
 
     /** A row with the values of format 1. */
@@ -80,7 +120,7 @@ public record LoadRow(
     }
 
     /** The same with the values that meters do not have. */
-    LoadRow with(int running, List<Integer> counts) {
+    LoadRow with(int running, List<Integer> counts, Hosted here) {
         return new LoadRow(
                 deployment,
                 arrivals,
@@ -91,7 +131,8 @@ public record LoadRow(
                 queuedMicros,
                 lateWaits,
                 running,
-                counts);
+                counts,
+                here);
     }
 
     /** The difference between two readings of the same meters. */

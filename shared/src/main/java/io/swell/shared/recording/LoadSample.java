@@ -28,13 +28,16 @@ public record LoadSample(long fromMillis, long toMillis, List<LoadRow> rows) {
     }
 
     /**
-     * The same with replicas and service times. An idle deployment gets a row if there is news of either.
+     * The same with replicas, service times and CPU use. An idle deployment gets a row if there is news of these.
      *
      * @param replicas running now, by deployment
      * @param before the same at the previous sample
      */
     public LoadSample with(
-            Map<DeploymentId, Integer> replicas, Map<DeploymentId, Integer> before, List<ServiceTimes> served) {
+            Map<DeploymentId, Integer> replicas,
+            Map<DeploymentId, Integer> before,
+            List<ServiceTimes> served,
+            Map<DeploymentId, LoadRow.Hosted> hosted) {
         Map<DeploymentId, List<Integer>> counts = new HashMap<>();
         served.forEach(times -> counts.put(
                 times.deployment(), Arrays.stream(times.counts()).boxed().toList()));
@@ -42,10 +45,12 @@ public record LoadSample(long fromMillis, long toMillis, List<LoadRow> rows) {
         rows.forEach(row -> all.put(row.deployment(), row));
         Stream<DeploymentId> scaled =
                 replicas.keySet().stream().filter(id -> !Objects.equals(replicas.get(id), before.get(id)));
-        Stream.concat(scaled, counts.keySet().stream())
+        Stream.concat(scaled, Stream.concat(counts.keySet().stream(), hosted.keySet().stream()))
                 .forEach(id -> all.putIfAbsent(id, new LoadRow(id, 0, 0, 0, 0, 0, 0)));
-        all.replaceAll(
-                (id, row) -> row.with(replicas.getOrDefault(id, LoadRow.UNKNOWN), counts.getOrDefault(id, List.of())));
+        all.replaceAll((id, row) -> row.with(
+                replicas.getOrDefault(id, LoadRow.UNKNOWN),
+                counts.getOrDefault(id, List.of()),
+                hosted.getOrDefault(id, LoadRow.Hosted.NONE)));
         return new LoadSample(fromMillis, toMillis, List.copyOf(all.values()));
     }
 }

@@ -15,11 +15,11 @@ import java.util.zip.Inflater;
 final class SampleDecoder {
 
     private final List<DeploymentId> deployments = new ArrayList<>();
-    private boolean isFormat1;
+    private int format = RecordingHeader.VERSION;
 
     /** A new header follows: names are defined again. */
     void begin(RecordingHeader header) {
-        isFormat1 = header.version() == 1;
+        format = header.version();
         deployments.clear();
     }
 
@@ -105,9 +105,12 @@ final class SampleDecoder {
                 Varint.read(in),
                 Varint.read(in),
                 Varint.read(in),
-                isFormat1 ? 0 : Varint.read(in),
-                isFormat1 ? LoadRow.UNKNOWN : Math.toIntExact(Varint.readSigned(in)),
-                isFormat1 ? List.of() : serviceCounts(in));
+                format < 2 ? 0 : Varint.read(in),
+                format < 2 ? LoadRow.UNKNOWN : Math.toIntExact(Varint.readSigned(in)),
+                format < 2 ? List.of() : serviceCounts(in),
+                format < 3
+                        ? LoadRow.Hosted.NONE
+                        : new LoadRow.Hosted(Varint.read(in), Varint.read(in), Varint.read(in)));
     }
 
     private static List<Integer> serviceCounts(ByteBuffer in) {

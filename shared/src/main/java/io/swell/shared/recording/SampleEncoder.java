@@ -19,7 +19,7 @@ import java.util.zip.Deflater;
  * gets the next number with its first row since the header; its name, length first, stands there once.
  *
  * <p>Format 1 has the first six values of a {@link LoadRow}. Format 2 adds late requests, replicas with sign, and the counts
- * of service times, their number first.
+ * of service times, their number first. Format 3 adds the three times of {@link LoadRow.Hosted}.
  */
 final class SampleEncoder {
 
@@ -29,8 +29,8 @@ final class SampleEncoder {
     /** Size of a full block, in bytes before compression. */
     private static final int FULL = 64 * 1024;
 
-    /** Most bytes of a row: eleven numbers, a name and a histogram. */
-    private static final int LONGEST_ROW = 11 * 10 + 63 + 5 * WaitHistogram.BUCKETS;
+    /** Most bytes of a row: fourteen numbers, a name and a histogram. */
+    private static final int LONGEST_ROW = 14 * 10 + 63 + 5 * WaitHistogram.BUCKETS;
 
     private static final int LONGEST_HEAD = 3 * 10;
 
@@ -75,6 +75,9 @@ final class SampleEncoder {
         Varint.writeSigned(row.replicas(), plain);
         Varint.write(row.serviceCounts().size(), plain);
         row.serviceCounts().forEach(count -> Varint.write(count, plain));
+        Varint.write(row.hosted().millis(), plain);
+        Varint.write(row.hosted().cpuMillis(), plain);
+        Varint.write(row.hosted().cpuWaitMillis(), plain);
         return number;
     }
 
