@@ -96,6 +96,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final PoolChanges pools;
     private final CanaryTrials trials;
     private final HistoryWriter history;
+    private final SlotAdviceLog slotAdvice;
     private final ShortageLog shortages;
     private final Turns turns;
 
@@ -186,6 +187,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
         this.history =
                 new HistoryWriter(context.getSystem(), state, wallMillis.getAsLong() * 1_000 - nowMicros, nowMicros);
+        this.slotAdvice = new SlotAdviceLog(state, context.getLog());
         this.shortages = new ShortageLog(state.fleet(), context.getLog(), nowMicros);
         this.turns = new Turns(
                 context.getSelf(),
@@ -480,6 +482,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         }
         pools.saveProgress();
         history.write(nowMicros);
+        slotAdvice.write(nowMicros);
         shortages.write(nowMicros);
         arm(nowMicros);
     }

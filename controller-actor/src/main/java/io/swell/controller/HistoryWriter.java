@@ -14,6 +14,8 @@ import io.swell.controller.history.DeploymentSample.Requests;
 import io.swell.controller.history.HistoryActor.DeploymentsChanged;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
+import io.swell.controller.slots.CallUse;
+import io.swell.controller.slots.DeploymentSlots;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
@@ -79,6 +81,9 @@ final class HistoryWriter {
     private List<Published> deployments = List.of();
     private List<DeploymentId> deployed = List.of();
     private long publishedMicros;
+
+    /** Whether a deployment was last published with CPU use, which ends without a load report. */
+    private boolean usesCpu;
     /** {@link StatusBoard#news} at the last reading of all deployments. */
     private long readNews = -1;
 
@@ -128,9 +133,10 @@ final class HistoryWriter {
         followDeployments(nowMicros);
         List<DeploymentSample> changed = new ArrayList<>();
         Reporters reporters = autoscaler.load().reporters();
-        if (status.news() != readNews || !reporters.equals(readReporters)) {
+        if (status.news() != readNews || usesCpu || !reporters.equals(readReporters)) {
             readNews = status.news();
             readReporters = reporters;
+            usesCpu = false;
             for (Published each : deployments) {
                 addIfChanged(each, nowMicros, changed);
             }
@@ -169,20 +175,24 @@ final class HistoryWriter {
     private void addIfChanged(Published last, long nowMicros, List<DeploymentSample> changed) {
         DeploymentLoad load = last.load;
         ReplicaCounts replicas = fleet.counts(last.deployment);
+        DeploymentSlots slots = autoscaler.of(last.deployment).slots();
+        Requests requests = counted(load);
         Levels levels = new Levels(
                 load.ongoing(),
                 load.queued(),
                 autoscaler.target(last.deployment),
                 replicas.running(),
                 replicas.starting(),
-                replicas.draining());
-        Requests requests = counted(load);
+                replicas.draining(),
+                slots.present(),
+                requests.equals(last.requests) && load.ongoing() == 0 ? CallUse.NONE : slots.use());
         if (!levels.equals(last.levels) || !requests.equals(last.requests)) {
             double ongoing = last.meanOngoing(publishedMicros, nowMicros);
             changed.add(new DeploymentSample(last.deployment, requests.since(last.requests), ongoing, levels));
             last.levels = levels;
             last.requests = requests;
         }
+        usesCpu |= levels.use().cpu() > 0;
         last.read(nowMicros);
     }
 

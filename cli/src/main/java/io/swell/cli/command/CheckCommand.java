@@ -73,7 +73,7 @@ final class CheckCommand extends Subcommand {
                     each.id(),
                     range(autoscaling),
                     number(autoscaling.targetOngoingRequests()),
-                    each.maxOngoingRequests(),
+                    each.measuresSlots() ? "auto" : Integer.toString(each.maxOngoingRequests()),
                     each.maxQueuedRequests() < 0 ? "no limit" : each.maxQueuedRequests(),
                     text(autoscaling.lookBackPeriod()),
                     text(autoscaling.upscaleDelay()),

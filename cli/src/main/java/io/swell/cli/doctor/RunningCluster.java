@@ -27,6 +27,9 @@ public final class RunningCluster {
     public static List<String> findings(DeploymentsView status, List<DeploymentConfig> declared) {
         List<String> findings = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {
+            if (!deployment.slotAdvice().isEmpty()) {
+                findings.add(deployment.name() + ": " + deployment.slotAdvice());
+            }
             health(deployment).ifPresent(findings::add);
             bottleneck(deployment).forEach(findings::add);
             Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());

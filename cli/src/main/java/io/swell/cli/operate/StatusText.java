@@ -55,6 +55,9 @@ final class StatusText {
                     recent.answersPerSecond(),
                     recent.atOnce()));
         }
+        if (!deployment.slotReason().isEmpty() && deployment.slotAdvice().isEmpty()) {
+            lines.add("slots: " + deployment.slotReason());
+        }
         lines.add("why: " + deployment.reason());
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
@@ -73,6 +76,9 @@ final class StatusText {
             previous = each.sentence();
         }
         lines.add("now                  " + deployment.reason());
+        if (!deployment.slotReason().isEmpty()) {
+            lines.add("slots                " + deployment.slotReason());
+        }
         lines.add("");
         lines.addAll(ofAll(List.of(deployment), zone));
         return lines;
@@ -126,6 +132,9 @@ final class StatusText {
 
     private static List<String> troubles(DeploymentView deployment) {
         List<String> lines = new ArrayList<>();
+        if (!deployment.slotAdvice().isEmpty()) {
+            lines.add(deployment.name() + ": " + deployment.slotAdvice());
+        }
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             lines.add(deployment.name() + " is " + deployment.health() + ": " + deployment.detail());
         }

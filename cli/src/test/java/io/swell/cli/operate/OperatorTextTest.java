@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.swell.cli.doctor.RunningCluster;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Applied;
 import io.swell.node.management.view.DeploymentView.Decision;
@@ -13,6 +14,7 @@ import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.OrderView;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.testsupport.RecordBuilder;
@@ -236,5 +238,31 @@ class OperatorTextTest {
 
     private static String text(OperatorRequest request, Record view) throws JsonProcessingException {
         return String.join("\n", request.text().of(JSON.writeValueAsString(view), BERLIN)) + "\n";
+    }
+
+    @Test
+    void statusAndDoctorNameACostlyNumberOfSlotsBeforeTheShortageThatItCauses() {
+        DeploymentView orders = RecordBuilder.of(DeploymentView.class)
+                .with("name", "orders")
+                .with("health", "degraded")
+                .with("detail", "8 replicas fit on no host")
+                .with("observed", new Observed(2, 0, 0, 8))
+                .with(
+                        "performance",
+                        new Performance(
+                                98,
+                                10,
+                                9,
+                                0.1,
+                                "",
+                                "",
+                                "",
+                                new ClusterStatus.ReplicaSizing(5, 0.1, "it waits", "set auto")))
+                .build();
+
+        assertThat(StatusText.ofOne(orders, BERLIN).get(2)).isEqualTo("orders: set auto");
+        assertThat(RunningCluster.findings(new DeploymentsView(List.of(orders), List.of()), List.of()))
+                .hasSize(2)
+                .startsWith("orders: set auto");
     }
 }

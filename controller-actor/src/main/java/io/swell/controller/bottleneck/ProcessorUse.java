@@ -17,6 +17,7 @@ public final class ProcessorUse {
     private int measured;
     private double cpu;
     private int slotLimit;
+    private double offeredCpu;
 
     public ProcessorUse(DeploymentId deployment) {
         this.deployment = deployment;
@@ -25,6 +26,16 @@ public final class ProcessorUse {
     /** Adds replicas on a host that reports no use. */
     public void add(int count) {
         replicas += count;
+    }
+
+    /** One of the hosts offers so many processors to replicas. */
+    public void offers(double processors) {
+        offeredCpu = Math.max(offeredCpu, processors);
+    }
+
+    /** What the largest host offers. */
+    public double offeredCpu() {
+        return offeredCpu;
     }
 
     /** Adds the replicas on one host. */

@@ -482,6 +482,7 @@ final class DeploymentState {
         replicas(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
         ProcessorUse sum = new ProcessorUse(id());
         byHost.forEach((host, count) -> {
+            sum.offers(host.resources().amounts().getOrDefault("cpu", 0.0));
             HostUse use = host.use();
             if (use == null) {
                 sum.add(count);

@@ -1,5 +1,6 @@
 package io.swell.controller.history;
 
+import io.swell.controller.slots.CallUse;
 import io.swell.shared.id.DeploymentId;
 
 /**
@@ -27,8 +28,14 @@ public record DeploymentSample(DeploymentId deployment, Requests requests, doubl
     }
 
     /** Requests and replicas at an instant. */
-    public record Levels(int ongoing, int queued, int target, int running, int starting, int draining) {
+    public record Levels(
+            int ongoing, int queued, int target, int running, int starting, int draining, int slots, CallUse use) {
 
         public static final Levels NONE = new Levels(0, 0, 0, 0, 0, 0);
+
+        /** Without slots and CPU use. */
+        public Levels(int ongoing, int queued, int target, int running, int starting, int draining) {
+            this(ongoing, queued, target, running, starting, draining, 0, CallUse.NONE);
+        }
     }
 }

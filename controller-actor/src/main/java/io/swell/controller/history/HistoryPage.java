@@ -27,7 +27,7 @@ final class HistoryPage {
     boolean add(List<DeploymentHistory> parts, Optional<ReplayHistory> replay) {
         bytes += replay.map(HistoryPage::mostBytes).orElse(0);
         for (DeploymentHistory part : parts) {
-            bytes += BYTES_PER_DEPLOYMENT + BYTES_PER_AMOUNT * part.amounts().length;
+            bytes += BYTES_PER_DEPLOYMENT + BYTES_PER_AMOUNT * part.steps() * DeploymentHistory.Measure.COUNT;
         }
         isFull = bytes > MOST_BYTES && !found.isEmpty();
         if (!isFull) {

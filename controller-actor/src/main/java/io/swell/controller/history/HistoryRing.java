@@ -49,7 +49,9 @@ final class HistoryRing implements StepSink {
         for (int i = 0; i < copy.steps(); i++) {
             long step = copy.startMillis() / stepMillis + i;
             if (copy.amount(i, Measure.WATCHED) > 0 && reach(step) && amounts[cell(step)] == 0) {
-                System.arraycopy(copy.amounts(), i * Measure.COUNT, amounts, cell(step), Measure.COUNT);
+                for (Measure measure : Measure.ALL) {
+                    amounts[cell(step) + measure.place()] = copy.amount(i, measure);
+                }
             }
         }
     }

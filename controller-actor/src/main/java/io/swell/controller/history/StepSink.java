@@ -45,6 +45,12 @@ interface StepSink {
             add(Measure.RUNNING, at, seconds * (before.running() + after.running()) / 2);
             add(Measure.STARTING, at, seconds * (before.starting() + after.starting()) / 2);
             add(Measure.DRAINING, at, seconds * (before.draining() + after.draining()) / 2);
+            add(Measure.SLOTS, at, seconds * Math.max(before.slots(), after.slots()));
+            add(Measure.CPU, at, seconds * (before.use().cpu() + after.use().cpu()) / 2);
+            add(
+                    Measure.CPU_WAIT,
+                    at,
+                    seconds * (before.use().waitingForCpu() + after.use().waitingForCpu()) / 2);
             at = end;
         }
     }

@@ -7,27 +7,35 @@ import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 /** Adds up steps that are as long or shorter. */
 final class StepSums implements StepSink {
 
-    private final DeploymentHistory sums;
+    private final DeploymentId deployment;
+    private final int stepMillis;
+    private final long startMillis;
+    private final int steps;
+    private final float[] sums;
 
     /** Starts with empty steps. */
     StepSums(DeploymentId deployment, int stepMillis, long startMillis, int steps) {
-        this.sums = new DeploymentHistory(deployment, startMillis, stepMillis, new float[steps * Measure.COUNT]);
+        this.deployment = deployment;
+        this.stepMillis = stepMillis;
+        this.startMillis = startMillis;
+        this.steps = steps;
+        this.sums = new float[steps * Measure.COUNT];
     }
 
     DeploymentHistory history() {
-        return sums;
+        return DeploymentHistory.of(deployment, startMillis, stepMillis, sums);
     }
 
     @Override
     public long stepEnd(long atMillis) {
-        return sums.startMillis() + (step(atMillis) + 1) * sums.stepMillis();
+        return startMillis + (step(atMillis) + 1) * stepMillis;
     }
 
     @Override
     public void add(Measure measure, long atMillis, double amount) {
         long step = step(atMillis);
-        if (step >= 0 && step < sums.steps()) {
-            sums.amounts()[(int) step * Measure.COUNT + measure.place()] += (float) amount;
+        if (step >= 0 && step < steps) {
+            sums[(int) step * Measure.COUNT + measure.place()] += (float) amount;
         }
     }
 
@@ -38,15 +46,15 @@ final class StepSums implements StepSink {
      */
     void addStep(long atMillis, float[] amounts, int from) {
         long step = step(atMillis);
-        if (step >= 0 && step < sums.steps()) {
+        if (step >= 0 && step < steps) {
             int to = (int) step * Measure.COUNT;
             for (int i = 0; i < Measure.COUNT; i++) {
-                sums.amounts()[to + i] += amounts[from + i];
+                sums[to + i] += amounts[from + i];
             }
         }
     }
 
     private long step(long atMillis) {
-        return Math.floorDiv(atMillis - sums.startMillis(), sums.stepMillis());
+        return Math.floorDiv(atMillis - startMillis, stepMillis);
     }
 }

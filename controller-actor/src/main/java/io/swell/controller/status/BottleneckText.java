@@ -72,7 +72,7 @@ final class BottleneckText {
     }
 
     /** Two significant digits, or all before the point. */
-    private static String number(double value) {
+    static String number(double value) {
         return value >= 10
                 ? Long.toString(Math.round(value))
                 : BigDecimal.valueOf(value)

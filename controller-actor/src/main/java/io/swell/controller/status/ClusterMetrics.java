@@ -57,6 +57,8 @@ public record ClusterMetrics(
      * @param promised share of its requests that may be late; empty without a promise
      * @param queue of a worker or scale target
      * @param bottleneck what keeps more replicas from helping
+     * @param slots requests that each replica takes
+     * @param cpu processors that its replicas use
      */
     public record OfDeployment(
             DeploymentId deployment,
@@ -68,7 +70,9 @@ public record ClusterMetrics(
             boolean isHealthy,
             OptionalDouble promised,
             QueueLimits queue,
-            Optional<Bottleneck> bottleneck) {}
+            Optional<Bottleneck> bottleneck,
+            int slots,
+            double cpu) {}
 
     /** Why a target changed, and in which direction. */
     public record Cause(DecisionReason reason, boolean isUp) {}

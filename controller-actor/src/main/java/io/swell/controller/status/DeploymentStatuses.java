@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.bottleneck.Window;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DeploymentScaler;
@@ -14,6 +15,7 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
@@ -96,8 +98,34 @@ final class DeploymentStatuses {
                     bottleneck
                             .map(found -> BottleneckText.of(found, watch.finding(), use))
                             .orElse(""),
-                    BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)));
+                    BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)),
+                    sizing(config, recent, use));
         });
+    }
+
+    private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
+        DeploymentScaler scaler = autoscaler.of(config.id());
+        SlotText text = new SlotText(config, scaler.slots());
+        boolean isBehindHandler =
+                Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
+        return new ClusterStatus.ReplicaSizing(
+                scaler.slots().present(),
+                scaler.slots().use().cpu(),
+                text.reason(),
+                isBehindHandler
+                        ? ""
+                        : text.advice(recent, fleet.running(config.id()), scaler.target(), use.offeredCpu()));
+    }
+
+    /** What its fixed {@code max-ongoing-requests} costs; empty if that fits. */
+    String slotAdvice(DeploymentConfig config, long nowMicros) {
+        return autoscaler
+                .of(config.id())
+                .bottleneck()
+                .recent(nowMicros)
+                .map(recent ->
+                        sizing(config, recent, fleet.processors(config.id())).advice())
+                .orElse("");
     }
 
     static Availability availability(FleetView view) {

@@ -168,7 +168,15 @@ public final class StatusBoard {
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
                 autoscaler.of(id).queue(),
-                Bottleneck.of(autoscaler.of(id).bottleneck().finding(), fleet.processors(id)));
+                Bottleneck.of(autoscaler.of(id).bottleneck().finding(), fleet.processors(id)),
+                autoscaler.of(id).slots().present(),
+                autoscaler.of(id).slots().use().cpu());
+    }
+
+    /** What a deployment's fixed {@code max-ongoing-requests} costs; empty if that fits. */
+    public String slotAdvice(DeploymentId deployment, long nowMicros) {
+        DeploymentConfig config = specs.config(deployment);
+        return config == null ? "" : statuses.slotAdvice(config, nowMicros);
     }
 
     /** How a deployment is configured now. */

@@ -67,6 +67,9 @@ final class ClusterMeters {
                     "swell.replicas.target", "Replicas that the deployment should have.", OfDeployment::target),
             new DeploymentFigure("swell.replicas.pending", "Replicas that fit on no node.", OfDeployment::pending),
             new DeploymentFigure(
+                    "swell.replicas.slots", "Requests that each replica takes concurrently.", OfDeployment::slots),
+            new DeploymentFigure("swell.replicas.cpu", "Processors that all replicas use together.", OfDeployment::cpu),
+            new DeploymentFigure(
                     "swell.bottleneck.processors",
                     "1 while the CPU of its nodes limits the deployment, or 0.",
                     deployment -> has(deployment, Bottleneck.PROCESSORS)),

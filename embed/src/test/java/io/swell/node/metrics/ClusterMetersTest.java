@@ -132,7 +132,9 @@ class ClusterMetersTest {
                                 true,
                                 OptionalDouble.empty(),
                                 QueueLimits.NONE,
-                                Optional.empty()))
+                                Optional.empty(),
+                                40,
+                                0.5))
                         .toList(),
                 List.of(
                         new ProcessView(new ProcessId("10.0.0.1:25520", 1), ProcessView.State.REPORTING, 2_000_000, 1),

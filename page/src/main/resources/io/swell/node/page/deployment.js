@@ -57,6 +57,8 @@ export function deployment(name) {
   const dead = h("p", { class: "notice", hidden: true });
   const bottleneck = h("p", { class: "notice bottleneck", hidden: true });
   const declare = h("p", { class: "change", hidden: true });
+  const misfit = h("p", { class: "notice", hidden: true });
+  const sized = h("p", { class: "change", hidden: true });
   const throughput = knee();
   /** @type {import("./types.js").Played | null} */
   let played = null;
@@ -118,6 +120,14 @@ export function deployment(name) {
       keys: ["running", "target", "starting", "draining", "whatIf"],
     },
   );
+  const slotsEach = stack.add("Slots of a replica", 70, {
+    slots: { label: "slots", color: "--text", dash: [5, 4] },
+    busy: { label: "busy", color: "--load", path: "line", fill: "--load-fill" },
+  });
+  const processors = stack.add("CPU", 70, {
+    declared: { label: "declared", color: "--text", dash: [5, 4] },
+    used: { label: "used", color: "--load", path: "line", fill: "--load-fill" },
+  });
   const rates = stack.add("Requests per second", 90, {
     all: { label: "all", color: "--load", path: "line" },
     late: { label: "late", color: "--queue", path: "line" },
@@ -169,10 +179,12 @@ export function deployment(name) {
       health,
       actions.element,
     ),
+    misfit,
     trouble,
     dead,
     bottleneck,
     h("p", { class: "verdict" }, outcome, reason),
+    sized,
     change,
     declare,
     columns,
@@ -196,14 +208,26 @@ export function deployment(name) {
 
     stack.show(Math.max(history.at[first], history.until - length), history.until);
     const { observed } = status;
-    const slots = settings?.slots ?? 0;
+    const sizing = status.performance?.sizing;
+    const slots = history.running.map((value, i) => (value === null ? null : history.slots?.[i] || (settings?.slots ?? 0)));
     load.set(at, {
-      capacity: { drawn: held(history.running.map((value) => (value === null ? null : value * slots))), now: observed.running * slots },
+      capacity: {
+        drawn: held(history.running.map((value, i) => (value === null ? null : value * (slots[i] ?? 0)))),
+        now: observed.running * (sizing?.slots ?? slots.at(-1) ?? 0),
+      },
       waiting: { drawn: sum(history.working, history.queued), values: held(history.queued), now: status.queued },
       running: { drawn: held(history.working), now: status.ongoing - status.queued },
     });
     /** @param {Column} values @param {Column} [drawn] */
     const series = (values, drawn = values) => ({ drawn, values, now: values.at(-1) });
+    slotsEach.set(at, {
+      slots: series(held(slots)),
+      busy: series(held(history.working.map((value, i) => (value === null ? null : value / Math.max(1, history.running[i] ?? 0))))),
+    });
+    processors.set(at, {
+      declared: series(held(history.running.map((value) => (value === null ? null : value * (settings?.cpu ?? 0))))),
+      used: series(held(history.cpu ?? [])),
+    });
     const measured = responses(history);
     response.set(at, {
       waiting: series(held(measured.waiting), sum(measured.working, measured.waiting)),
@@ -313,6 +337,9 @@ export function deployment(name) {
     dead.hidden = !status?.deadJobs;
     bottleneck.hidden = !status?.performance?.diagnosis;
     declare.hidden = !status?.performance?.cpuAdvice;
+    const sizing = status?.performance?.sizing;
+    misfit.hidden = !sizing?.advice;
+    sized.hidden = !sizing?.reason || !misfit.hidden;
     columns.hidden = status === null;
     if (!status) {
       say(trouble, `No deployment is named ${name}.`);
@@ -322,6 +349,8 @@ export function deployment(name) {
     say(dead, `${plural(status.deadJobs, "dead job")}. The queue keeps each with its error until you run it again or delete it.`);
     fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
     say(declare, sentence(status.performance?.cpuAdvice ?? ""));
+    say(misfit, sentence(sizing?.advice ?? "").slice(0, -1)); // it ends with the line to paste
+    say(sized, sentence(sizing?.reason ?? ""));
     state.dataset.state = detail.state ?? "idle";
     const warming = status.observed.warming > 0 ? `, ${count(status.observed.warming)} warming up` : "";
     say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")}${warming} · ${status.fixed ? "a fixed number" : "policy " + status.policy}`);

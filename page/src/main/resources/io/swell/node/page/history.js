@@ -43,6 +43,7 @@ export function thinned(history, span) {
     running: means(history.running),
     starting: means(history.starting),
     draining: means(history.draining),
+    ...(history.slots && history.cpu && { slots: means(history.slots), cpu: means(history.cpu) }),
   };
 }
 

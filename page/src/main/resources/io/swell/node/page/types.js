@@ -135,7 +135,7 @@
  * @property {string} health
  * @property {string} detail
  * @property {number} deadJobs
- * @property {{diagnosis: string, cpuAdvice: string} | null} performance
+ * @property {{diagnosis: string, cpuAdvice: string, sizing: {slots: number, cpu: number, reason: string, advice: string} | null} | null} performance
  * @property {number} ongoing
  * @property {number} queued
  * @property {number | null} desired
@@ -163,9 +163,11 @@
  * @property {Column} running
  * @property {Column} starting
  * @property {Column} draining
+ * @property {Column} [slots] of each replica; 0 where the controller did not say
+ * @property {Column} [cpu]
  */
 
-/** @typedef {{slots: number, promisedWait: number | null, autoscaling: Record<string, string>, policies: string[]}} Settings */
+/** @typedef {{slots: number, cpu: number, promisedWait: number | null, autoscaling: Record<string, string>, policies: string[]}} Settings */
 
 /** @typedef {{ low: number, high: number }} Range */
 

@@ -1,9 +1,11 @@
 package io.swell.shared.protocol;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster at an instant, as the controller knows it.
@@ -294,6 +296,7 @@ public record ClusterStatus(
      * @param bottleneck {@code processors} or {@code behind-handler}; empty if nothing shows that more replicas would not help
      * @param diagnosis the bottleneck in a sentence, with its numbers
      * @param cpuAdvice what to declare, if replicas use far more than {@code resources.cpu}; otherwise empty
+     * @param sizing null from a controller of version 0.4
      */
     public record Performance(
             double answersPerSecond,
@@ -302,7 +305,33 @@ public record ClusterStatus(
             double workSeconds,
             String bottleneck,
             String diagnosis,
-            String cpuAdvice) {}
+            String cpuAdvice,
+            @Nullable ReplicaSizing sizing) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Performance {}
+
+        /** Without sizing. */
+        public Performance(
+                double answersPerSecond,
+                double atOnce,
+                double waitSeconds,
+                double workSeconds,
+                String bottleneck,
+                String diagnosis,
+                String cpuAdvice) {
+            this(answersPerSecond, atOnce, waitSeconds, workSeconds, bottleneck, diagnosis, cpuAdvice, null);
+        }
+    }
+
+    /**
+     * How many calls a replica takes, and why.
+     *
+     * @param cpu processors that all replicas use together
+     * @param reason in a sentence; empty until calls were measured
+     * @param advice what a fixed {@code max-ongoing-requests} costs, and the line to write; empty if the number fits
+     */
+    public record ReplicaSizing(int slots, double cpu, String reason, String advice) {}
 
     /**
      * A configuration that an operator applied.

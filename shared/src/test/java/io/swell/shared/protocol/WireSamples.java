@@ -299,7 +299,7 @@ final class WireSamples {
         float[] amounts = new float[2 * DeploymentHistory.Measure.COUNT];
         amounts[0] = 20;
         amounts[5] = 0.1f;
-        return new DeploymentHistory(ECHO, 1_900_000_000_000L, 20_000, amounts);
+        return DeploymentHistory.of(ECHO, 1_900_000_000_000L, 20_000, amounts);
     }
 
     static MetricsReport report() {

@@ -62,6 +62,20 @@ public record DeploymentView(
         return performance == null ? "" : performance.diagnosis();
     }
 
+    /** What its fixed {@code max-ongoing-requests} costs; empty if that fits. */
+    public String slotAdvice() {
+        return performance == null || performance.sizing() == null
+                ? ""
+                : performance.sizing().advice();
+    }
+
+    /** Why a replica takes as many calls as it does; empty if that is not known. */
+    public String slotReason() {
+        return performance == null || performance.sizing() == null
+                ? ""
+                : performance.sizing().reason();
+    }
+
     /** {@code deadJobs}, or 0 if it is not known. */
     public long countDeadJobs() {
         return Objects.requireNonNullElse(deadJobs, 0L);

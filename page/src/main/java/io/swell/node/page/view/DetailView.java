@@ -1,6 +1,7 @@
 package io.swell.node.page.view;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
@@ -32,9 +33,14 @@ public record DetailView(
      * @param promisedWait {@code slo.wait} in seconds; null for none
      * @param autoscaling present values of the settings offered for <i>What if</i>, by key
      * @param policies names of the built-in policies
+     * @param cpu processors that a replica reserves
      */
     public record Settings(
-            int slots, @Nullable Double promisedWait, Map<String, String> autoscaling, Set<String> policies) {
+            int slots,
+            @Nullable Double promisedWait,
+            Map<String, String> autoscaling,
+            Set<String> policies,
+            double cpu) {
 
         public static Settings of(DeploymentConfig config) {
             AutoscalingConfig autoscaling = config.autoscaling();
@@ -46,12 +52,16 @@ public record DetailView(
             values.put("max-replicas", Integer.toString(autoscaling.maxReplicas()));
             values.putIfAbsent(
                     "slo.wait", autoscaling.sloWait().map(DurationText::of).orElse("null"));
+            values.put(
+                    "max-ongoing-requests",
+                    config.measuresSlots() ? "auto" : Integer.toString(config.maxOngoingRequests()));
             values.put("policy", autoscaling.policy());
             return new Settings(
                     config.maxOngoingRequests(),
                     autoscaling.sloWait().map(wait -> wait.toNanos() / 1e9).orElse(null),
                     values,
-                    AutoscalingPolicy.names());
+                    AutoscalingPolicy.names(),
+                    SlotConfig.of(config).cpu());
         }
 
         /** The main keys that the deployment's policy reads. A custom policy may read any. */

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param late requests that waited too long, per second, as are the two after it
  * @param queued requests waiting, on average
  * @param working requests at replicas, on average
- * @param target replicas, on average, as are those after it
+ * @param target replicas, on average, as are the three after it
+ * @param slots of each replica; 0 from a controller of version 0.4
+ * @param cpu processors that all replicas used
  */
 public record HistoryView(
         List<Long> at,
@@ -30,7 +32,9 @@ public record HistoryView(
         List<@Nullable Double> target,
         List<@Nullable Double> running,
         List<@Nullable Double> starting,
-        List<@Nullable Double> draining) {
+        List<@Nullable Double> draining,
+        List<@Nullable Double> slots,
+        List<@Nullable Double> cpu) {
 
     private static final double DECIMALS = 1_000;
 
@@ -66,7 +70,9 @@ public record HistoryView(
                 means(parts, Measure.TARGET),
                 means(parts, Measure.RUNNING),
                 means(parts, Measure.STARTING),
-                means(parts, Measure.DRAINING));
+                means(parts, Measure.DRAINING),
+                means(parts, Measure.SLOTS),
+                means(parts, Measure.CPU));
     }
 
     private static List<@Nullable Double> means(List<DeploymentHistory> parts, Measure measure) {

@@ -65,7 +65,8 @@ public record RowView(
      */
     public static RowView of(DeploymentView deployment, double rate, @Nullable Double late, double promised) {
         State state = state(deployment, late, promised);
-        String problem = state == State.TROUBLE ? deployment.detail() : deployment.diagnosis();
+        String trouble = state == State.TROUBLE ? deployment.detail() : deployment.diagnosis();
+        String problem = deployment.slotAdvice().isEmpty() ? trouble : deployment.slotAdvice();
         return new RowView(
                 deployment.name(),
                 word(state),

@@ -5,6 +5,7 @@ import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +51,20 @@ public record SparklinesView(int seconds, List<Line> lines) {
     /**
      * Creates the charts.
      *
-     * @param slots requests that a replica works on at a time; 0 if that is not known
+     * @param slots requests that a replica works on at a time, for steps that lack them; 0 if that is not known
      */
     public static SparklinesView of(List<DeploymentHistory> histories, ToIntFunction<DeploymentId> slots) {
         List<Line> lines = new ArrayList<>();
         for (DeploymentHistory history : histories) {
             lines.add(new Line(
                     history.deployment().name(),
-                    means(history, Measure.ONGOING, 1),
-                    means(history, Measure.RUNNING, slots.applyAsInt(history.deployment()))));
+                    means(history, Measure.ONGOING, step -> 1),
+                    means(
+                            history,
+                            Measure.RUNNING,
+                            step -> history.amount(step, Measure.SLOTS) > 0
+                                    ? history.amount(step, Measure.SLOTS) / history.amount(step, Measure.WATCHED)
+                                    : slots.applyAsInt(history.deployment()))));
         }
         int seconds = histories.isEmpty()
                 ? 0
@@ -66,10 +72,12 @@ public record SparklinesView(int seconds, List<Line> lines) {
         return new SparklinesView(seconds, lines);
     }
 
-    private static List<@Nullable Double> means(DeploymentHistory history, Measure measure, int factor) {
+    private static List<@Nullable Double> means(
+            DeploymentHistory history, Measure measure, IntToDoubleFunction factors) {
         List<@Nullable Double> means = new ArrayList<>();
         for (int step = 0; step < history.steps(); step++) {
             double watched = history.amount(step, Measure.WATCHED);
+            double factor = factors.applyAsDouble(step);
             means.add(
                     watched == 0 || factor == 0
                             ? null

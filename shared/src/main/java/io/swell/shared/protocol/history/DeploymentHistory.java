@@ -2,6 +2,7 @@ package io.swell.shared.protocol.history;
 
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of one deployment in equal steps. All values are amounts, so that steps can be added up: requests are
@@ -10,9 +11,14 @@ import java.util.List;
  *
  * @param startMillis start of the first step, in milliseconds since 1970
  * @param stepMillis length of a step
- * @param amounts one for each {@link Measure} of the first step, then those of the next one
+ * @param amounts one for each {@link Measure} up to {@code DRAINING} of the first step, then those of the next one
+ * @param added the same for the later measures, which version 0.4 neither sends nor reads
  */
-public record DeploymentHistory(DeploymentId deployment, long startMillis, int stepMillis, float[] amounts) {
+public record DeploymentHistory(
+        DeploymentId deployment, long startMillis, int stepMillis, float[] amounts, float @Nullable [] added) {
+
+    private static final int FIRST_ADDED = Measure.SLOTS.place();
+    private static final int ADDED = Measure.COUNT - FIRST_ADDED;
 
     /** The values of a step. */
     public enum Measure {
@@ -30,11 +36,20 @@ public record DeploymentHistory(DeploymentId deployment, long startMillis, int s
         ONGOING(5),
         /** Requests waiting, in request-seconds. */
         QUEUED(6),
-        /** The target in replica-seconds, as are the values below. */
+        /** The target in replica-seconds, as are the next three. */
         TARGET(7),
         RUNNING(8),
         STARTING(9),
-        DRAINING(10);
+        DRAINING(10),
+
+        /** Slots of each replica, times seconds. */
+        SLOTS(11),
+
+        /** CPU time of all replicas, in seconds. */
+        CPU(12),
+
+        /** Requests waiting for a CPU, in request-seconds. */
+        CPU_WAIT(13);
 
         private final int place;
 
@@ -55,19 +70,34 @@ public record DeploymentHistory(DeploymentId deployment, long startMillis, int s
     }
 
     public DeploymentHistory {
-        if (stepMillis < 1 || amounts.length % Measure.COUNT != 0) {
+        if (stepMillis < 1 || amounts.length % FIRST_ADDED != 0) {
             throw new IllegalArgumentException("a history must have whole steps of at least 1 ms, was: "
                     + amounts.length + " amounts, " + stepMillis + " ms");
         }
     }
 
+    /** From steps that each have all measures, in order. */
+    public static DeploymentHistory of(DeploymentId deployment, long startMillis, int stepMillis, float[] all) {
+        int steps = all.length / Measure.COUNT;
+        float[] first = new float[steps * FIRST_ADDED];
+        float[] later = new float[steps * ADDED];
+        for (int step = 0; step < steps; step++) {
+            System.arraycopy(all, step * Measure.COUNT, first, step * FIRST_ADDED, FIRST_ADDED);
+            System.arraycopy(all, step * Measure.COUNT + FIRST_ADDED, later, step * ADDED, ADDED);
+        }
+        return new DeploymentHistory(deployment, startMillis, stepMillis, first, later);
+    }
+
     public int steps() {
-        return amounts.length / Measure.COUNT;
+        return amounts.length / FIRST_ADDED;
     }
 
     /** Amount of a step, counted from 0. */
     public float amount(int step, Measure measure) {
-        return amounts[step * Measure.COUNT + measure.place()];
+        if (measure.place() < FIRST_ADDED) {
+            return amounts[step * FIRST_ADDED + measure.place()];
+        }
+        return added == null ? 0 : added[step * ADDED + measure.place() - FIRST_ADDED];
     }
 
     /** Sum over all steps. */

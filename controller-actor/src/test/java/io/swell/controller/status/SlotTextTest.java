@@ -1,0 +1,81 @@
+package io.swell.controller.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.bottleneck.Window;
+import io.swell.controller.slots.CallUse;
+import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.SlotConfig;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.SwellSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SlotTextTest {
+
+    private Window recent = Window.EMPTY;
+
+    /** After 20 s with 100 calls a second. Times are in milliseconds. */
+    private SlotText text(String keys, int cpu, int cpuWait, int wait, int queued) {
+        DeploymentConfig config = SwellSettings.fromConfig(
+                        ConfigFactory.parseString("swell.deployments.it { " + keys + " }")
+                                .withFallback(ConfigFactory.defaultReference()))
+                .deployments()
+                .get(0);
+        DeploymentSlots slots = new DeploymentSlots(SlotConfig.of(config));
+        double calls = (cpu + cpuWait + wait) / 10.0;
+        Totals start = new Totals(0, 0, 0, 0, 0, 0, queued, (int) calls, 1);
+        Totals end = new Totals(
+                20_000_000, 2_000, 2_000, 0, queued * 20_000_000L, (long) (calls * 20e6), queued, (int) calls, 1);
+        slots.setUse(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, 200));
+        slots.watch(start, true);
+        slots.watch(end, true);
+        recent = Window.between(start, end, false);
+        return new SlotText(config, slots);
+    }
+
+    @Test
+    void explainsMeasuredSlots() {
+        assertThat(text("max-ongoing-requests = auto", 2, 0, 100, 0).reason())
+                .isEqualTo("a call computes for 2 ms and waits for 100 ms, so a replica takes 200 (max-auto-requests)");
+        assertThat(text("max-ongoing-requests = auto", 80, 0, 0, 0).reason()).endsWith("so a replica takes 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slo.wait = 1s", "backlog.drain-within = 1m"})
+    void namesTheNodesThatAWaitingServiceOrWorkerWouldSave(String goal) {
+        assertThat(text("autoscaling." + goal, 3, 0, 600, 0).advice(recent, 18, 18, 4))
+                .isEqualTo(
+                        "a call computes for 3 ms and waits for 600 ms, but a replica takes 5; about 1 of its 18 replicas would do, which saves 4 nodes: set swell.deployments.it.max-ongoing-requests = auto");
+    }
+
+    @Test
+    void namesAQueueBesideAnIdleCpuAndAWaitThatIsNotCounted() {
+        assertThat(text("replicas = 2", 1, 0, 99, 400).advice(recent, 2, 2, 2))
+                .contains("calls queue while the CPU is idle");
+        assertThat(text("autoscaling.slo.wait = 200ms", 100, 300, 0, 0).advice(recent, 10, 10, 2))
+                .contains("waits 300 ms for a CPU");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "max-ongoing-requests = 100 | 2 | 600 | 1",
+                "max-ongoing-requests = 5 | 30 | 120 | 5",
+                "max-ongoing-requests = 1 | 200 | 0 | 25",
+                "max-ongoing-requests = 200 | 200 | 0 | 25",
+                "max-ongoing-requests = 5 | 1 | 20 | 1",
+                "autoscaling.min-replicas = 18 | 3 | 600 | 18",
+                "batch.max-size = 4 | 3 | 600 | 18",
+                "max-ongoing-requests = auto | 3 | 600 | 18"
+            })
+    void hasNoAdviceWhereTheNumberCostsLittle(String keys, int cpu, int wait, int replicas) {
+        assertThat(text("autoscaling.slo.wait = 1s, " + keys, cpu, 0, wait, 0).advice(recent, replicas, replicas, 2))
+                .isEmpty();
+    }
+}
