@@ -110,7 +110,7 @@ public final class SimulatedPool {
 
     /** The processors of those replicas. */
     public double processors() {
-        return Math.max(1, Math.ceil(cpuPerReplica * (running.size() + draining)));
+        return Math.max(1, Math.ceil(Math.max(trace.seenProcessors(), cpuPerReplica * (running.size() + draining))));
     }
 
     void resize(Cores node, double processors) {

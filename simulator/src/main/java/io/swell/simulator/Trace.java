@@ -18,7 +18,9 @@ public final class Trace {
     private final int callers;
 
     /** Null if CPU times are not known. */
-    private final @Nullable IntToDoubleFunction cpu;
+    private final @Nullable Cpu cpu;
+
+    private record Cpu(IntToDoubleFunction seconds, double seenProcessors) {}
 
     private Trace(
             NumberColumn arrivals,
@@ -26,7 +28,7 @@ public final class Trace {
             long startMillis,
             double horizon,
             int callers,
-            @Nullable IntToDoubleFunction cpu) {
+            @Nullable Cpu cpu) {
         this.cpu = cpu;
         this.callers = callers;
         this.horizon = horizon;
@@ -116,7 +118,16 @@ public final class Trace {
 
     /** The same requests, each with its own CPU time in seconds. */
     public Trace computing(IntToDoubleFunction seconds) {
-        return new Trace(arrivals, services, startMillis, horizon, callers, seconds);
+        return computing(seconds, 0);
+    }
+
+    /** The same for requests that were seen to use so many processors, whatever their replicas reserved. */
+    public Trace computing(IntToDoubleFunction seconds, double seenProcessors) {
+        return new Trace(arrivals, services, startMillis, horizon, callers, new Cpu(seconds, seenProcessors));
+    }
+
+    double seenProcessors() {
+        return cpu == null ? 0 : cpu.seenProcessors();
     }
 
     /** Whether the requests have CPU times. Without them, no request waits for a CPU. */
@@ -126,7 +137,7 @@ public final class Trace {
 
     /** The part of its service time in which it computes, in seconds. */
     public double cpu(int request) {
-        return cpu == null ? 0 : Math.min(service(request), cpu.applyAsDouble(request));
+        return cpu == null ? 0 : Math.min(service(request), cpu.seconds().applyAsDouble(request));
     }
 
     /** CPU time of all requests, in seconds. */

@@ -2,6 +2,7 @@ package io.swell.cli.command;
 
 import io.swell.cli.simulate.ClusterPlay;
 import io.swell.cli.simulate.Contenders;
+import io.swell.cli.simulate.CpuTimes;
 import io.swell.cli.simulate.Play;
 import io.swell.cli.simulate.page.Page;
 import io.swell.cli.simulate.report.ClusterReport;
@@ -91,6 +92,13 @@ final class SimulateCommand extends Subcommand {
                             + "says how they vary (default: as recorded).")
     private @Nullable String service;
 
+    @Option(
+            names = "--cpu",
+            paramLabel = "[NAME=]TIME",
+            description =
+                    "Mean CPU time of a request, such as 2ms; it waits for the rest of its service time. May be repeated for several deployments (default: as recorded, or a column cpu_ms).")
+    private List<String> cpuTimes = new ArrayList<>();
+
     @Option(names = "--column", paramLabel = "NAME=HEADER", description = Flags.COLUMN)
     private List<String> columns = new ArrayList<>();
 
@@ -125,8 +133,9 @@ final class SimulateCommand extends Subcommand {
 
     @Option(
             names = "--bottleneck",
-            paramLabel = "N",
-            description = "The handlers share something, such as a database, that serves N requests concurrently.")
+            paramLabel = "N[/node|/replica]",
+            description =
+                    "The handlers share something that serves N requests concurrently: a database, a connection pool on each node, or a lock in each replica.")
     private @Nullable String bottleneck;
 
     @Option(
@@ -205,9 +214,8 @@ final class SimulateCommand extends Subcommand {
         OptionalInt warm = warmReplicas == null
                 ? OptionalInt.empty()
                 : OptionalInt.of(flags.wholeNumber("--warm-replicas", warmReplicas, 0, MOST_REPLICAS));
-        Backend backend = bottleneck == null
-                ? Backend.UNLIMITED
-                : Backend.of(flags.wholeNumber("--bottleneck", bottleneck, 1, Integer.MAX_VALUE));
+        Backend backend = backend(flags);
+        CpuTimes cpu = cpuTimes(flags);
         flags.require(warmUp == null || nodeStart != null, "--warm-up", "needs --node-start", "given");
         Duration warming = warmUp == null ? Duration.ZERO : flags.duration("--warm-up", warmUp);
         CostComparison.Choice compared = comparedFleets(flags);
@@ -230,14 +238,19 @@ final class SimulateCommand extends Subcommand {
                     new ClusterPlay(config, values, joining.get(), streams().err()::println);
             cluster.deployments().forEach(CheckedFiles::requirePolicy);
             CostComparison costs;
+            List<Load> loads;
             try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
                 cluster.read(sources, law, named, random, progress);
-                List<Load> loads = cluster.loads(cold, patience, warm).stream()
-                        .map(load -> load.withWarmUp(warming))
+                cluster.add(cpu);
+                loads = cluster.loads(cold, patience, warm).stream()
+                        .map(load -> behind(backend, load).withWarmUp(warming))
                         .toList();
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }
             show(new ClusterReport(costs));
+            CpuTimes.assumptions(
+                            loads.stream().map(Load::trace).toList())
+                    .forEach(streams().out()::println);
             return ExitCode.OK;
         }
         DeploymentId chosen =
@@ -250,13 +263,16 @@ final class SimulateCommand extends Subcommand {
         try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
             progress.begin(1 + Play.steps(extras, all));
             progress.step("trace");
-            LoadedTrace trace = read(new TraceOptions(chosen, law, named), random.split());
+            cpu.requireAmong(List.of(chosen));
+            LoadedTrace trace = cpu.addTo(chosen, read(new TraceOptions(chosen, law, named), random.split()));
             noteSchedule(contenders.deployment(), trace.trace());
             play = new Play(
                     extras, trace, contenders.conditions(trace, cold, warm).withBackend(backend), all, progress);
             report = play.report(traces, number);
         }
         OutcomeTable.lines(report).forEach(streams().out()::println);
+        streams().out().println();
+        CpuTimes.assumptions(List.of(report.trace().trace())).forEach(streams().out()::println);
         if (json != null) {
             OutcomeJson.write(json, report);
         }
@@ -266,10 +282,48 @@ final class SimulateCommand extends Subcommand {
         return ExitCode.OK;
     }
 
+    private Backend backend(Flags flags) {
+        if (bottleneck == null) {
+            return Backend.UNLIMITED;
+        }
+        String text = bottleneck.toLowerCase(Locale.ROOT);
+        Backend.Scope scope = text.endsWith("/node")
+                ? Backend.Scope.NODE
+                : text.endsWith("/replica") ? Backend.Scope.REPLICA : Backend.Scope.CLUSTER;
+        flags.require(
+                scope != Backend.Scope.NODE || nodeStart != null, "--bottleneck", "needs --node-start", bottleneck);
+        return new Backend(
+                flags.wholeNumber("--bottleneck", text.replaceFirst("/(node|replica)$", ""), 1, Integer.MAX_VALUE),
+                Double.POSITIVE_INFINITY,
+                scope);
+    }
+
+    /** The other fleets are simulated with a bottleneck only if requests have CPU times. */
+    private static Load behind(Backend backend, Load load) {
+        if (!backend.equals(Backend.UNLIMITED)
+                && load.trace().size() > 0
+                && !load.trace().hasCpu()) {
+            throw BadInput.of("--bottleneck", "must not stand beside --node-start without --cpu", "given");
+        }
+        return new Load(
+                load.deployment(), load.trace(), load.conditions().withBackend(backend));
+    }
+
+    private CpuTimes cpuTimes(Flags flags) {
+        Map<String, Duration> byName = new LinkedHashMap<>();
+        for (String text : cpuTimes) {
+            int equals = text.indexOf('=');
+            byName.put(
+                    text.substring(0, Math.max(0, equals)).strip(),
+                    flags.duration("--cpu", text.substring(equals + 1).strip()));
+        }
+        return new CpuTimes(byName);
+    }
+
     private void refuseFlagsOfOneDeployment(Flags flags) {
         String rule = "must not stand beside --node-start, which simulates all deployments as they are configured";
         flags.require(deployment == null, "--deployment", rule, "given");
-        flags.require(bottleneck == null, "--bottleneck", rule, "given");
+
         flags.require(policies.isEmpty(), "--policy", rule + " (try --set policy=NAME)", "given");
         flags.require(!bound, "--bound", rule, "given");
         flags.require(!sweep, "--sweep", rule, "given");

@@ -139,6 +139,12 @@ public final class ClusterPlay {
         }
     }
 
+    /** Gives the requests that were read these CPU times. */
+    public void add(CpuTimes cpu) {
+        cpu.requireAmong(traces.keySet());
+        traces.replaceAll(cpu::addTo);
+    }
+
     private Map<DeploymentId, List<Path>> filesByDeployment(List<Source> sources, Consumer<String> warn) {
         Map<DeploymentId, List<Path>> files = new TreeMap<>();
         for (Source source : sources) {

@@ -11,6 +11,7 @@ import io.swell.shared.recording.RecordingReader;
 import io.swell.shared.recording.RecordingReader.Entry;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RealRun;
+import io.swell.simulator.trace.RecordedCpu;
 import io.swell.simulator.trace.RecordedLoad;
 import io.swell.simulator.trace.RecordedSpan;
 import io.swell.simulator.trace.RequestLimit;
@@ -150,7 +151,12 @@ final class RecordingFiles {
         List<RecordedSpan> spans = found.values().stream()
                 .flatMap(rows -> RecordedSpan.withJumps(spans(rows)).stream())
                 .toList();
-        RecordedLoad counts = new RecordedLoad(deployment, earliestMillis, spans, shape(all));
+        RecordedLoad counts = new RecordedLoad(
+                deployment,
+                earliestMillis,
+                spans,
+                shape(all),
+                found.values().stream().map(RecordingFiles::cpu).reduce(RecordedCpu.NONE, RecordedCpu::plus));
         long untilMillis = Math.max(endMillis, all.get(all.size() - 1).toMillis());
         Optional<RealRun> ran = ran(all, untilMillis);
         // Format 1 does not say when it ended.
@@ -161,6 +167,20 @@ final class RecordingFiles {
                 false,
                 Optional.of(counts),
                 ran);
+    }
+
+    private static RecordedCpu cpu(List<Found> ofProcess) {
+        List<LoadRow.Hosted> times =
+                ofProcess.stream().map(each -> each.row().hosted()).toList();
+        return new RecordedCpu(
+                times.stream().mapToDouble(LoadRow.Hosted::millis).sum() / 1e3,
+                times.stream().mapToDouble(LoadRow.Hosted::cpuMillis).sum() / 1e3,
+                times.stream().mapToDouble(LoadRow.Hosted::cpuWaitMillis).sum() / 1e3,
+                ofProcess.stream()
+                        .mapToDouble(each ->
+                                (double) each.row().hosted().cpuMillis() / (each.toMillis() - each.fromMillis()))
+                        .max()
+                        .orElse(0));
     }
 
     private static ServiceShape shape(List<Found> all) {

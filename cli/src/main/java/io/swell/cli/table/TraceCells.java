@@ -68,6 +68,14 @@ final class TraceCells {
         return known;
     }
 
+    /** How long a request computed, in seconds; empty if the table does not say. */
+    Optional<DoubleSupplier> cpu() {
+        return columns.find(Meaning.CPU)
+                .filter(column -> column.seconds() > 0)
+                .map(column ->
+                        bounded(column, cell -> seconds(cell, column.seconds()), ServiceLaw.LONGEST_SERVICE, " s"));
+    }
+
     private DoubleSupplier findService() {
         Optional<Column> service = columns.find(Meaning.SERVICE);
         if (service.isPresent()) {

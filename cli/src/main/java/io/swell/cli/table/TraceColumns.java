@@ -24,6 +24,10 @@ final class TraceColumns {
         /** When a server wrote its log, as nginx does after the response. */
         LOGGED("msec timelocal timeiso8601"),
         SERVICE("service servicetime duration elapsed requesttime timetaken responsetime processingtime took latency"),
+
+        /** Counts only with a unit of time, since monitoring has percentages under these names. */
+        CPU("cpu cputime"),
+
         REQUESTS("requests requestcount numrequests count calls hits invocations queries reqs req"),
         RATE("rate requestrate rps qps reqps throughput"),
         VALUE("value valuea"),

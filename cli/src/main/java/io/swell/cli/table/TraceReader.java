@@ -4,6 +4,7 @@ import io.swell.cli.table.TraceColumns.Column;
 import io.swell.cli.table.TraceColumns.Meaning;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
+import io.swell.simulator.Trace;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RequestLimit;
 import java.io.BufferedReader;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -151,8 +153,13 @@ final class TraceReader {
 
     /** A row is a request. */
     private LoadedTrace listed(Table table, TraceColumns columns, TraceCells cells) {
-        TimedNumbers requests =
-                rows(table, columns, cells.time(), columns.hasService() ? cells.service() : this::drawService);
+        DoubleSupplier service = columns.hasService() ? cells.service() : this::drawService;
+        Optional<DoubleSupplier> cpu = cells.cpu();
+        DoubleSummaryStatistics cpuSeconds = new DoubleSummaryStatistics();
+        TimedNumbers requests = rows(table, columns, cells.time(), () -> {
+            cpu.ifPresent(cell -> cpuSeconds.accept(cell.getAsDouble()));
+            return service.getAsDouble();
+        });
         double tick = requests.tick();
         if (tick > 0) {
             requests.spread(tick, random);
@@ -161,8 +168,9 @@ final class TraceReader {
             LoggedTime.cutBefore(LoggedTime.firstEnd(requests), requests, warnings);
         }
         double start = requests.nanos(0);
+        Trace trace = requests.toTrace(start).startingAt(requests.epochMillis(start));
         return new LoadedTrace(
-                requests.toTrace(start).startingAt(requests.epochMillis(start)),
+                cpu.isPresent() ? trace.computing(cpuSeconds.getAverage()) : trace,
                 "one request a line" + (tick > 0 ? ", spread evenly within each " + seconds(tick) : ""),
                 columns.hasService());
     }

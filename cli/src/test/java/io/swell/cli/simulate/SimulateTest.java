@@ -74,7 +74,9 @@ class SimulateTest {
                         "",
                         "policy        late  wait p50     p99  longest  replica-seconds  of first  changes  reversals  most",
                         "ray-serve  16.42 %       0 s  35.3 s   37.5 s           50,142      1.00        1          0   192",
-                        "fixed=5     0.00 %       0 s     0 s      0 s            1,505      0.03        0          0     5");
+                        "fixed=5     0.00 %       0 s     0 s      0 s            1,505      0.03        0          0     5",
+                        "",
+                        "Without a CPU time (--cpu), a replica's slots are assumed to just fill its CPU, and auto counts as 5.");
     }
 
     @Test
@@ -234,5 +236,29 @@ class SimulateTest {
         flags = " --column service_s=took";
 
         assertThat(simulate().toString()).isEqualTo(usual);
+    }
+
+    @Test
+    void aCpuTimeFromTheOptionOrAColumnLetsAutoServeWaitingCodeWithOneReplica() throws IOException {
+        flags = " --policy adaptive --set max-ongoing-requests=auto";
+        assertThat(simulate().get(0).get("peakReplicas").asInt()).isGreaterThan(3);
+
+        flags += " --cpu summarizer=4ms";
+        JsonNode byOption = simulate();
+        assertThat(byOption.get(0).get("peakReplicas").asInt()).isOne();
+
+        flags = flags.replace(" --cpu summarizer=4ms", "");
+        trace = trace.replace("service_s", "service_s,CPU Time (ms)").replace(",1", ",1,4");
+        assertThat(simulate().get(0).get("violationRate"))
+                .isEqualTo(byOption.get(0).get("violationRate"));
+    }
+
+    @Test
+    void refusesACpuTimeThatCannotBeMeant() throws IOException {
+        flags = " --cpu 2s";
+        assertThat(run().refusal()).startsWith("--cpu must be at most the mean service time, 1.00 s");
+
+        flags = " --cpu sumarizer=2ms";
+        assertThat(run().refusal()).startsWith("--cpu must name one of summarizer");
     }
 }

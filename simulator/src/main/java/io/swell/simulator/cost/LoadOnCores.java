@@ -1,6 +1,7 @@
 package io.swell.simulator.cost;
 
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.simulator.Backend;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Cores;
 import io.swell.simulator.Scaler;
@@ -32,7 +33,14 @@ final class LoadOnCores implements ServedLoad, Scaler {
                 ? conditions.slots()
                 : Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
         this.requests = new SteeredPool(
-                trace, trace.hasCpu() ? conditions.withSlots(Conditions.POD_THREADS) : conditions, this);
+                trace, trace.hasCpu() ? conditions.withSlots(Conditions.POD_THREADS).withBackend(inPods(conditions.backend())) : conditions, this);
+    }
+
+    /** Each pod is a JVM, with a connection pool of its own. */
+    private static Backend inPods(Backend backend) {
+        return backend.scope() == Backend.Scope.NODE
+                ? new Backend(backend.capacity(), backend.untilSeconds(), Backend.Scope.REPLICA)
+                : backend;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import io.swell.shared.protocol.history.ReplayHistory;
 import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.trace.RealRun;
+import io.swell.simulator.trace.RecordedCpu;
 import io.swell.simulator.trace.RecordedLoad;
 import io.swell.simulator.trace.RecordedSpan;
 import io.swell.simulator.trace.RequestLimit;
@@ -87,7 +88,7 @@ public final class RememberedLoad {
         double[] weights = IntStream.range(0, fine.serviceWeights().length)
                 .mapToDouble(bucket -> fine.serviceWeights()[bucket])
                 .toArray();
-        RecordedLoad counts = new RecordedLoad(deployment, startMillis, spans, new ServiceShape(weights));
+        RecordedLoad counts = new RecordedLoad(deployment, startMillis, spans, new ServiceShape(weights), cpu());
         return new PastLoad(
                 seed -> counts.trace(Optional.empty(), limit, new SplittableRandom(seed)),
                 counts.requests(),
@@ -207,5 +208,22 @@ public final class RememberedLoad {
 
     private double seconds(long millis) {
         return (millis - startMillis) / 1e3;
+    }
+
+    private RecordedCpu cpu() {
+        List<Step> measured =
+                steps.stream().filter(step -> step.amount(Measure.CPU) > 0).toList();
+        return new RecordedCpu(
+                measured.stream()
+                        .mapToDouble(step -> Math.max(0, step.amount(Measure.ONGOING) - step.amount(Measure.QUEUED)))
+                        .sum(),
+                measured.stream().mapToDouble(step -> step.amount(Measure.CPU)).sum(),
+                measured.stream()
+                        .mapToDouble(step -> step.amount(Measure.CPU_WAIT))
+                        .sum(),
+                measured.stream()
+                        .mapToDouble(step -> step.mean(Measure.CPU))
+                        .max()
+                        .orElse(0));
     }
 }

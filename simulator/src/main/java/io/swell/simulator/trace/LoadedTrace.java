@@ -1,6 +1,9 @@
 package io.swell.simulator.trace;
 
+import io.swell.shared.input.BadInput;
+import io.swell.shared.input.DurationText;
 import io.swell.simulator.Trace;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -18,6 +21,23 @@ public record LoadedTrace(
     /** A trace from a table or a log. */
     public LoadedTrace(Trace trace, String reading, boolean hasService) {
         this(trace, reading, hasService, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * The same with a mean CPU time.
+     *
+     * @throws BadInput if that is clearly longer than the service times, of which it is a part
+     */
+    public LoadedTrace computing(Duration mean) {
+        double seconds = mean.toNanos() / 1e9;
+        double service = trace.work() / trace.size();
+        if (seconds > 1.25 * service) { // drawn times miss their mean a little
+            throw BadInput.of(
+                    "--cpu",
+                    String.format(Locale.ROOT, "must be at most the mean service time, %.3g s", service),
+                    DurationText.of(mean));
+        }
+        return new LoadedTrace(trace.computing(seconds), reading, hasService, counts, ran);
     }
 
     /** A summary such as "47,875 requests in 3,600 s; counts per 60 s, spread evenly". */

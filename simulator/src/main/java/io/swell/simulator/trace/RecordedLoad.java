@@ -25,9 +25,17 @@ public final class RecordedLoad {
     private final List<RecordedSpan> spans;
     private final ServiceMeans means;
     private final ServiceShape shape;
+    private final RecordedCpu cpu;
 
     /** @param startMillis start of the trace, in milliseconds since 1970 */
     public RecordedLoad(DeploymentId deployment, long startMillis, List<RecordedSpan> spans, ServiceShape shape) {
+        this(deployment, startMillis, spans, shape, RecordedCpu.NONE);
+    }
+
+    /** The same with CPU times. */
+    public RecordedLoad(
+            DeploymentId deployment, long startMillis, List<RecordedSpan> spans, ServiceShape shape, RecordedCpu cpu) {
+        this.cpu = cpu;
         this.shape = shape;
         this.deployment = deployment;
         this.startMillis = startMillis;
@@ -62,12 +70,12 @@ public final class RecordedLoad {
         double mean = law.flatMap(it -> it.mean().stream().boxed().findFirst()).orElse(0.0);
         for (double arrival : arrivals) {
             if (!hasMean && arrival >= until) {
-                mean = means.at(arrival);
+                mean = means.at(arrival) * cpu.ownShare();
                 until = Math.floor(arrival) + 1;
             }
             trace.add(arrival, service(law, mean, services.at(arrival)));
         }
-        return trace.build().startingAt(startMillis);
+        return cpu.addTo(trace.build()).startingAt(startMillis);
     }
 
     private double service(Optional<ServiceLaw> law, double mean, RandomGenerator random) {
