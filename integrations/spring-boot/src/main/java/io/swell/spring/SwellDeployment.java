@@ -25,13 +25,16 @@ import org.springframework.stereotype.Component;
 @Component
 public @interface SwellDeployment {
 
+    /** For {@link #maxOngoingRequests}: Swell measures how many calls a replica can take, up to {@code max-auto-requests}. */
+    int AUTO = Integer.MIN_VALUE;
+
     /** The name of the deployment. On a class it is also the name of the bean. */
     @AliasFor(annotation = Component.class)
     String value();
 
     /**
-     * How many calls or jobs each replica works on concurrently; further ones wait. 0 leaves it to {@code swell.deployment-defaults},
-     * which has 5. The deployment's own {@code max-ongoing-requests} takes precedence.
+     * How many calls or jobs each replica works on concurrently, or {@link #AUTO}; further ones wait. 0 leaves it to
+     * {@code swell.deployment-defaults}, which has 5. The deployment's own {@code max-ongoing-requests} takes precedence.
      */
     int maxOngoingRequests() default 0;
 }

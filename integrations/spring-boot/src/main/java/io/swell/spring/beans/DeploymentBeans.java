@@ -104,7 +104,7 @@ public final class DeploymentBeans implements BeanDefinitionRegistryPostProcesso
         Class<?> type = beans.getType(name, false);
         if (type == null) {
             throw new IllegalArgumentException("the type of the bean " + name + " is not known before it is created");
-        } else if (annotation.maxOngoingRequests() < 0) {
+        } else if (annotation.maxOngoingRequests() < 0 && annotation.maxOngoingRequests() != SwellDeployment.AUTO) {
             throw new IllegalArgumentException(
                     "maxOngoingRequests must not be negative, was: " + annotation.maxOngoingRequests());
         }

@@ -12,14 +12,14 @@ final class DeploymentLimits {
 
     static String of(DeploymentBean bean, DeploymentConfig config) {
         AutoscalingConfig scaling = config.autoscaling();
-        return "%s is the deployment %s: each replica %s %d %s concurrently (maxOngoingRequests) and reserves %s%s; %s."
+        return "%s is the deployment %s: each replica %s %s %s concurrently (maxOngoingRequests) and reserves %s%s; %s."
                 .formatted(
                         bean.source() instanceof Method method
                                 ? method.getDeclaringClass().getSimpleName() + "." + method.getName()
                                 : bean.type().getSimpleName(),
                         bean.deployment(),
                         bean.isWorker() ? "runs" : "serves",
-                        config.maxOngoingRequests(),
+                        (config.measuresSlots() ? "a measured number of up to " : "") + config.maxOngoingRequests(),
                         (bean.isWorker() ? "job" : "call") + (config.maxOngoingRequests() == 1 ? "" : "s"),
                         NodeCapacity.text(config.resources().amounts()),
                         NodeCapacity.sharesCpu(config) ? ", less cpu while it is quiet" : "",

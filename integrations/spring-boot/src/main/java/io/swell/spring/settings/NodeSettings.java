@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.spring.SwellConfig;
+import io.swell.spring.SwellDeployment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -95,7 +96,9 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
 
     private static Config entriesOf(Map<String, Integer> beans) {
         Map<String, Object> entries = new HashMap<>();
-        beans.forEach((name, most) -> entries.put(name, most == 0 ? Map.of() : Map.of("max-ongoing-requests", most)));
+        beans.forEach((name, most) -> entries.put(
+                name,
+                most == 0 ? Map.of() : Map.of("max-ongoing-requests", most == SwellDeployment.AUTO ? "auto" : most)));
         return ConfigValueFactory.fromMap(entries, "@SwellDeployment").atPath(DEPLOYMENTS);
     }
 
