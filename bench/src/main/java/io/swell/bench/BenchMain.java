@@ -18,6 +18,7 @@ import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.KeyedCalls;
 import io.swell.bench.services.ServiceStreams;
 import io.swell.bench.slots.KindsOfCode;
+import io.swell.bench.slots.RealSlots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -114,6 +115,7 @@ public final class BenchMain {
         benches.put("workers", new WorkerSpeed());
         benches.put("worker-faults", new WorkerFaults());
         benches.put("full-database", new FullDatabase());
+        benches.put("slots", new RealSlots());
         benches.put("nodes", new NodeLoop());
         benches.put("warm-up", new ColdNodes());
         benches.put("node-kills", new NodeKills());
