@@ -6,5 +6,6 @@ config: |
   swell.deployments.sample {
     handler = "io.swell.node.demo.DemoHandler"
     http = true
+    max-ongoing-requests = auto
     autoscaling { max-replicas = 20, slo.wait = 500ms }
   }

@@ -2,6 +2,7 @@ swell:
   http.enabled: true
   deployments.word-count:
     http: true
+    max-ongoing-requests: auto
     autoscaling: { max-replicas: 10, slo.wait: 500ms }
 
   deployments.counter.autoscaling: { max-replicas: 4, backlog.drain-within: 1m }

@@ -1,8 +1,5 @@
 package io.swell.bench.slots;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
-import java.net.InetAddress;
 import akka.actor.typed.ActorSystem;
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
@@ -28,6 +25,7 @@ import io.swell.simulator.Witness;
 import io.swell.simulator.swell.SwellPolicy;
 import io.swell.testsupport.PostgresServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,9 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
@@ -60,39 +60,39 @@ public final class RealSlots implements Bench {
     private record Cell(RealCode code, String setting, Result real, Result simulated, String reason) {}
 
     /** The methods of {@link CodeNode.Methods}, for calls that need no thread: thousands wait where the slots are too few. */
-public interface Client {
-CompletionStage<Integer> fetch();
+    public interface Client {
+        CompletionStage<Integer> fetch();
 
-CompletionStage<Integer> fetchLater();
+        CompletionStage<Integer> fetchLater();
 
-Flow.Publisher<String> tokens();
+        Flow.Publisher<String> tokens();
 
-CompletionStage<Boolean> query();
+        CompletionStage<Boolean> query();
 
-CompletionStage<Integer> hash();
-}
+        CompletionStage<Integer> hash();
+    }
 
-private record Reader(CompletableFuture<Boolean> end) implements Flow.Subscriber<String> {
-@Override
-public void onSubscribe(Flow.Subscription subscription) {
-subscription.request(Long.MAX_VALUE);
-}
+    private record Reader(CompletableFuture<Boolean> end) implements Flow.Subscriber<String> {
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            subscription.request(Long.MAX_VALUE);
+        }
 
-@Override
-public void onNext(String token) {}
+        @Override
+        public void onNext(String token) {}
 
-@Override
-public void onError(Throwable failure) {
-end.completeExceptionally(failure);
-}
+        @Override
+        public void onError(Throwable failure) {
+            end.completeExceptionally(failure);
+        }
 
-@Override
-public void onComplete() {
-end.complete(true);
-}
-}
+        @Override
+        public void onComplete() {
+            end.complete(true);
+        }
+    }
 
-private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @Override
     public String question() {
@@ -165,10 +165,10 @@ private final ExecutorService threads = Executors.newCachedThreadPool();
     private Cell cell(Swell swell, RealCode code, String setting, int leadSeconds) throws Exception {
         String name = code.deployment(setting);
         Client client = swell.client(name, Client.class);
-call(code, client).toCompletableFuture().get();
+        call(code, client).toCompletableFuture().get();
         Trace calls = arrivals(code, leadSeconds);
         Map<Integer, Double> ends = new ConcurrentHashMap<>();
-        
+
         long began = System.nanoTime();
         for (int i = 0; i < calls.size(); i++) {
             int number = i;
@@ -180,7 +180,7 @@ call(code, client).toCompletableFuture().get();
                         .filter(each -> each.deployment().name().equals(name))
                         .findAny()
                         .orElseThrow();
-        
+
         return new Cell(
                 code,
                 setting,
@@ -193,17 +193,17 @@ call(code, client).toCompletableFuture().get();
     }
 
     private static CompletionStage<?> call(RealCode code, Client client) {
-return switch (code) {
-case BLOCKING -> client.fetch();
-case ASYNCHRONOUS -> client.fetchLater();
-case POSTGRES -> client.query();
-case COMPUTING -> client.hash();
-case STREAM -> {
-Reader reader = new Reader(new CompletableFuture<>());
-client.tokens().subscribe(reader);
-yield reader.end();
-}
-};
+        return switch (code) {
+            case BLOCKING -> client.fetch();
+            case ASYNCHRONOUS -> client.fetchLater();
+            case POSTGRES -> client.query();
+            case COMPUTING -> client.hash();
+            case STREAM -> {
+                Reader reader = new Reader(new CompletableFuture<>());
+                client.tokens().subscribe(reader);
+                yield reader.end();
+            }
+        };
     }
 
     /** The measured seconds have the same arrivals after any lead. */

@@ -248,8 +248,7 @@ final class SimulateCommand extends Subcommand {
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }
             show(new ClusterReport(costs));
-            CpuTimes.assumptions(
-                            loads.stream().map(Load::trace).toList())
+            CpuTimes.assumptions(loads.stream().map(Load::trace).toList())
                     .forEach(streams().out()::println);
             return ExitCode.OK;
         }
@@ -305,8 +304,7 @@ final class SimulateCommand extends Subcommand {
                 && !load.trace().hasCpu()) {
             throw BadInput.of("--bottleneck", "must not stand beside --node-start without --cpu", "given");
         }
-        return new Load(
-                load.deployment(), load.trace(), load.conditions().withBackend(backend));
+        return new Load(load.deployment(), load.trace(), load.conditions().withBackend(backend));
     }
 
     private CpuTimes cpuTimes(Flags flags) {

@@ -1,12 +1,12 @@
 package io.swell.replica.processors;
 
-import java.util.Collections;
-import java.util.Map;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.WeakHashMap;
 
 /**
  * Measures the CPU time of one replica's asynchronous code. A thread that completes a call has worked for it, so the call is charged
@@ -31,9 +31,9 @@ public final class BorrowedThreads {
     }
 
     /** The common pool erases thread-local values between tasks, so those only spare the lock of this map. */
-private static final Map<Thread, Account> ACCOUNTS = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Thread, Account> ACCOUNTS = Collections.synchronizedMap(new WeakHashMap<>());
 
-private static final ThreadLocal<Account> ACCOUNT = new ThreadLocal<>();
+    private static final ThreadLocal<Account> ACCOUNT = new ThreadLocal<>();
 
     private final AtomicLong cpuNanos = new AtomicLong();
 

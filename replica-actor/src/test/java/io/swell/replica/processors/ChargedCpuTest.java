@@ -1,12 +1,12 @@
 package io.swell.replica.processors;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,22 +41,26 @@ class ChargedCpuTest {
     }
 
     @Test
-void aThreadOfTheCommonPoolIsNotChargedAgainWithItsPast() {
-Map<Thread, Long> used = new ConcurrentHashMap<>();
-for (int call = 0; call < 100; call++) {
-CompletableFuture<Thread> done = new CompletableFuture<>();
-ForkJoinPool.commonPool().execute(() -> {
-borrowed.completes(System.nanoTime() - 60_000_000_000L, "shop");
-used.put(Thread.currentThread(), ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-done.complete(Thread.currentThread());
-});
-done.join();
-}
+    void aThreadOfTheCommonPoolIsNotChargedAgainWithItsPast() {
+        Map<Thread, Long> used = new ConcurrentHashMap<>();
+        for (int call = 0; call < 100; call++) {
+            CompletableFuture<Thread> done = new CompletableFuture<>();
+            ForkJoinPool.commonPool().execute(() -> {
+                borrowed.completes(System.nanoTime() - 60_000_000_000L, "shop");
+                used.put(
+                        Thread.currentThread(),
+                        ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+                done.complete(Thread.currentThread());
+            });
+            done.join();
+        }
 
-assertThat(borrowed.takeSeconds(1e6)).isLessThanOrEqualTo(used.values().stream().mapToLong(Long::longValue).sum() / 1e9);
-}
+        assertThat(borrowed.takeSeconds(1e6))
+                .isLessThanOrEqualTo(
+                        used.values().stream().mapToLong(Long::longValue).sum() / 1e9);
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(strings = {"http-nio-8080-exec-3", "reactor-http-epoll-2", "shop-akka.actor.default-dispatcher-4"})
     void threadsOfAWebServerOrOfTheActorSystemDoNot(String name) throws InterruptedException {
         computeAndComplete(name);

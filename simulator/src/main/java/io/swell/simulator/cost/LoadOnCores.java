@@ -33,7 +33,11 @@ final class LoadOnCores implements ServedLoad, Scaler {
                 ? conditions.slots()
                 : Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
         this.requests = new SteeredPool(
-                trace, trace.hasCpu() ? conditions.withSlots(Conditions.POD_THREADS).withBackend(inPods(conditions.backend())) : conditions, this);
+                trace,
+                trace.hasCpu()
+                        ? conditions.withSlots(Conditions.POD_THREADS).withBackend(inPods(conditions.backend()))
+                        : conditions,
+                this);
     }
 
     /** Each pod is a JVM, with a connection pool of its own. */
