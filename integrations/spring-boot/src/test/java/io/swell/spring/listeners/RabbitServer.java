@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.config.ContainerCustomizer;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
@@ -136,12 +138,16 @@ final class RabbitServer implements TestBroker {
     @Import(BootSupport.class)
     static class Setup {
 
+        /** A lambda would not link with Spring AMQP 4.1, where the parameter has another type. */
         @Bean
+        @SuppressWarnings("unchecked")
         ContainerCustomizer<SimpleMessageListenerContainer> containers(Work work) {
-            return container -> {
+            return ProxyFactory.getProxy(ContainerCustomizer.class, (MethodInterceptor) call -> {
+                var container = (SimpleMessageListenerContainer) call.getArguments()[0];
                 container.setShutdownTimeout(100);
                 container.setErrorHandler(work::handled);
-            };
+                return null;
+            });
         }
     }
 
