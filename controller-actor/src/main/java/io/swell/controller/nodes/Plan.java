@@ -224,7 +224,7 @@ record Plan(
                                 + host.node().requestsAtRisk() + " left";
             case SEALED ->
                 host.node().requestsAtRisk() > 0
-                        ? "waits for the calls that enter through it"
+                        ? "waits for " + host.node().ownWork().orElse("the calls that enter through it")
                         : "waits for the provider to end it";
             case LEAVING -> "it was told to end";
         };

@@ -135,6 +135,17 @@ class PlatformRolloutsTest {
     }
 
     @Test
+    void aSealedNodeSaysWhichOfItsOwnWorkItWaitsFor() {
+        PooledCluster cluster = running(2);
+        cluster.hosts().forEach(host -> host.ownWork = Optional.of("the listener of invoices"));
+
+        assertThat(cluster.scale("web", 0).run(100).pool().toString()).contains("waits for the listener of invoices");
+
+        cluster.hosts().forEach(host -> host.ownWork = Optional.empty());
+        assertThat(cluster.run(15).platform().machines).isEmpty();
+    }
+
+    @Test
     void thePoolKeepsTheLastNodeThatServesCallersUnlessOneOutsideDoes() {
         PooledCluster cluster = new PooledCluster(CLUSTER);
         cluster.platform().servesCallers = true;

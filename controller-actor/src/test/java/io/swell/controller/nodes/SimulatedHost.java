@@ -51,6 +51,8 @@ final class SimulatedHost {
     boolean servesCallers;
     /** When the last call ends that has entered here. */
     long callEndsMicros;
+
+    Optional<String> ownWork = Optional.empty();
     /** Whether every start fails. */
     boolean isSick;
 
@@ -130,9 +132,12 @@ final class SimulatedHost {
                         id,
                         sealed,
                         withoutDeadline,
-                        Math.max(jobs(now), callEndsMicros > now ? 1 : 0),
+                        Math.max(jobs(now), callEndsMicros > now || ownWork.isPresent() ? 1 : 0),
                         zone,
-                        servesCallers);
+                        servesCallers,
+                        Optional.empty(),
+                        Optional.empty(),
+                        ownWork);
         return new HostChanges(
                 process,
                 HostChanges.EVERYTHING,
