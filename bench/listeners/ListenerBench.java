@@ -27,7 +27,7 @@ public final class ListenerBench {
                 };
         boolean isMet;
         try {
-            isMet = args[0].equals("rate") ? new EmptyJobs(broker).run() : new PoolTrial(broker, folder).run();
+            isMet = args[0].equals("rate") ? new EmptyJobs(broker).run() : new PoolTrial(broker, folder).run(args[0]);
         } finally {
             broker.kill();
             FileSystemUtils.deleteRecursively(folder);

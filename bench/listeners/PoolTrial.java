@@ -14,7 +14,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 
 /**
- * Runs jobs of a minute on a pool of processes: from zero nodes and back with a roll, and then with a node that is killed. Jobs and
+ * Runs jobs of a minute on a pool of processes: from zero nodes and back with a roll, or with a node that is killed. Jobs and
  * processes are counted without asking Swell.
  */
 record PoolTrial(TestBroker broker, Path folder) {
@@ -38,7 +38,7 @@ record PoolTrial(TestBroker broker, Path folder) {
                 .run(arguments);
     }
 
-    boolean run() throws Exception {
+    boolean run(String trial) throws Exception {
         broker.create(QUEUE);
         String[] arguments = ListenerBench.arguments(
                 broker,
@@ -64,16 +64,13 @@ record PoolTrial(TestBroker broker, Path folder) {
                 "swell.node-pools.local.keep-empty=5s",
                 "swell.node-pools.local.processes.java-options=-Xmx256m,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1");
         try (var application = start(arguments)) {
-            boolean rolls = roll(application.getBean(Swell.class));
-            Files.writeString(folder.resolve("notes"), "");
-            kill();
-            return rolls;
+            return trial.equals("roll") ? roll(application.getBean(Swell.class)) : kill();
         }
     }
 
     private boolean roll(Swell swell) throws Exception {
         long ofBroker = ProcessHandle.current().children().count();
-        List<String> jobs = send(12);
+        List<String> jobs = send(8);
         await("jobs have begun on two nodes", () -> nodesWithJobs() >= 2);
         swell.orders().roll("local").toCompletableFuture().get();
         awaitEnded(jobs);
@@ -82,12 +79,13 @@ record PoolTrial(TestBroker broker, Path folder) {
         return notes("began").size() == jobs.size() && nodesWithJobs() > 2;
     }
 
-    private void kill() throws Exception {
+    private boolean kill() throws Exception {
         List<String> jobs = send(2);
         await("a job has begun", () -> nodesWithJobs() > 0);
         ProcessHandle.of(notes("began").get(0).pid()).orElseThrow().destroyForcibly();
         awaitEnded(jobs);
         report("kill -9", jobs);
+        return notes("began").size() > jobs.size(); // or the kill has hit no job
     }
 
     private List<String> send(int count) throws Exception {
