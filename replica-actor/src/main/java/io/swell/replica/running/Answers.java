@@ -129,7 +129,12 @@ public final class Answers {
         logFailure(execute, failure);
         Optional<Thrown> thrown = execute.method().isEmpty()
                 ? Optional.empty()
-                : Optional.of(wrapped instanceof Thrown.Described described ? described.thrown() : Thrown.of(failure));
+                : Optional.of(
+                        wrapped instanceof Thrown.Described described
+                                ? described
+                                        .thrown()
+                                        .encode(serialization, execute.request().senderFormat())
+                                : Thrown.of(failure));
         return channel.answer(
                 new RequestFailed(
                         execute.requestId(), Failures.type(failure), Failures.message(failure), inLine, false, thrown),

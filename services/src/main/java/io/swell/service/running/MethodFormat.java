@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
 public final class MethodFormat {
 
-    /** A failure is sent in an ordinary message. */
-    private static final int LARGEST_FAILURE = 32 * 1_024;
-
     private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
     private final ServiceMethod method;
@@ -157,9 +154,8 @@ public final class MethodFormat {
             return plain;
         }
         try {
-            Payload.Encoded whole = format.encode(threw(thrown));
-            return whole.bytes().length <= LARGEST_FAILURE ? plain.withDeclared(whole) : plain;
-        } catch (NotSerializableException | RuntimeException e) {
+            return plain.withDeclared(Payload.of(threw(thrown)));
+        } catch (RuntimeException e) {
             return plain; // the caller must learn of the failure, not of a field
         }
     }
@@ -169,7 +165,8 @@ public final class MethodFormat {
         try {
             return exceptions.putTogether(
                     thrown.declared().isPresent()
-                                    && format.decode(thrown.declared().get()) instanceof ServiceCall.Threw whole
+                                    && format.decode(thrown.declared().get().toWire())
+                                            instanceof ServiceCall.Threw whole
                             ? whole
                             : new ServiceCall.Threw(thrown, thrown.message().orElse(null), Map.of()));
         } catch (NotSerializableException e) {

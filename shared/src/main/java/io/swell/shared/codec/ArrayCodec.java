@@ -1,6 +1,7 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
@@ -14,17 +15,23 @@ record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
-        out.cbor().writeStartArray();
+        out.wire().beginList();
         writeAll(Arrays.asList((Object[]) value), elements, out);
-        out.cbor().writeEndArray();
+        out.wire().endList();
         out.leave();
     }
 
     @Override
     public Object read(ValueReader in) throws IOException {
-        in.expect(JsonToken.START_ARRAY, type);
+        in.expect(Token.LIST, type);
+        CollectionCodec.skipSetting(in);
         List<@Nullable Object> all = readAll(elements, in);
         return all.toArray((Object[]) Array.newInstance(type.getComponentType(), all.size()));
+    }
+
+    @Override
+    public Shape shape() {
+        return Shape.LIST;
     }
 
     @Override

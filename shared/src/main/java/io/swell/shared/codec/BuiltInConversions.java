@@ -126,8 +126,20 @@ final class BuiltInConversions {
         types.convert(
                 int[].class,
                 long[].class,
-                it -> Arrays.stream(it).asLongStream().toArray(),
-                it -> Arrays.stream(it).mapToInt(Math::toIntExact).toArray());
+                it -> {
+                    long[] all = new long[it.length];
+                    for (int i = 0; i < all.length; i++) {
+                        all[i] = it[i];
+                    }
+                    return all;
+                },
+                it -> {
+                    int[] all = new int[it.length];
+                    for (int i = 0; i < all.length; i++) {
+                        all[i] = Math.toIntExact(it[i]);
+                    }
+                    return all;
+                });
         types.convert(
                 boolean[].class,
                 long[].class,

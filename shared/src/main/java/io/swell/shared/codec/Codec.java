@@ -1,5 +1,6 @@
 package io.swell.shared.codec;
 
+import io.swell.shared.codec.wire.Kind.Shape;
 import java.io.IOException;
 import java.util.List;
 
@@ -14,6 +15,16 @@ interface Codec {
 
     /** Begins at the value's first token, and ends at its last. */
     Object read(ValueReader in) throws IOException;
+
+    /** How the compact format marks what {@link #write} writes. */
+    default Shape shape() {
+        return Shape.OPAQUE;
+    }
+
+    /** The names of the values that it writes first. */
+    default List<String> fieldNames() {
+        return List.of();
+    }
 
     /** The declared types that must be sendable for this one to be. */
     default List<Part> parts() {

@@ -1,7 +1,9 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +31,15 @@ final class CollectionCodec implements Codec {
     private final TypeCodec keys;
     private final TypeCodec values;
     private final TypeCodec setting;
+    private final List<String> fieldNames;
 
     CollectionCodec(CollectionKind kind, JavaType type, ValueCodecs codecs) {
         Class<?> generic = kind.isMap() ? Map.class : Iterable.class;
         JavaType parent = type.findSuperType(generic);
         this.kind = kind;
+        this.fieldNames = kind.setting() == CollectionSetting.NONE
+                ? List.of()
+                : List.of(kind.setting().name());
         this.isMap = kind.isMap();
         this.keys = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(0));
         this.values = codecs.of((parent == null ? type : parent).containedTypeOrUnknown(1));
@@ -46,6 +53,16 @@ final class CollectionCodec implements Codec {
     }
 
     @Override
+    public Shape shape() {
+        return isMap ? Shape.MAP : Shape.LIST;
+    }
+
+    @Override
+    public List<String> fieldNames() {
+        return fieldNames;
+    }
+
+    @Override
     public List<Part> parts() {
         return kind.isMap() ? List.of(new Part("", keys), new Part("[]", values)) : List.of(new Part("[]", keys));
     }
@@ -56,7 +73,7 @@ final class CollectionCodec implements Codec {
             HibernateProxies.requireLoaded(value);
         }
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
-        out.cbor().writeStartArray();
+        out.wire().beginList();
         Object given = null;
         if (kind.setting() != CollectionSetting.NONE) {
             given = settingOf(value);
@@ -66,7 +83,7 @@ final class CollectionCodec implements Codec {
             requireSameLookUp(value, given);
         }
         writeEntries(value, out);
-        out.cbor().writeEndArray();
+        out.wire().endList();
         out.leave();
     }
 
@@ -126,8 +143,11 @@ final class CollectionCodec implements Codec {
 
     @Override
     public Object read(ValueReader in) throws IOException {
-        in.expect(JsonToken.START_ARRAY, kind.type());
-        Object given = kind.setting() == CollectionSetting.NONE ? null : in.next(setting);
+        in.expect(Token.LIST, kind.type());
+        Object given = readSetting(in);
+        if (kind.type() == ArrayBlockingQueue.class && given instanceof Integer capacity) {
+            in.allocate(capacity);
+        }
         Entries entries = readEntries(in);
         CollectionKind inOrder = kind.inOrder();
         if (entries.areIncomplete) {
@@ -138,6 +158,24 @@ final class CollectionCodec implements Codec {
         }
         Object result = create(kind, given, entries);
         return inOrder == null || hasOrder(result, entries) ? result : create(inOrder, given, entries);
+    }
+
+    private @Nullable Object readSetting(ValueReader in) throws IOException {
+        Kind sent = in.wire().kind();
+        if (sent != null && !sent.fields().equals(fieldNames)) {
+            skipSetting(in);
+            return null;
+        }
+        return fieldNames.isEmpty() ? null : in.next(setting);
+    }
+
+    /** For a sender that declares another kind of collection. */
+    static void skipSetting(ValueReader in) throws IOException {
+        Kind sent = in.wire().kind();
+        if (sent != null && !sent.fields().isEmpty()) {
+            in.wire().next();
+            in.wire().skip();
+        }
     }
 
     /** To the end of the array. */

@@ -2,8 +2,12 @@ package io.swell.shared.codec;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.swell.shared.codec.wire.Kind.Shape;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +16,20 @@ public record Conversion(
         Class<?> type, Class<?> form, Function<Object, Object> toForm, Function<Object, Object> fromForm) {
 
     /** The form of a class that holds one value, perhaps null. Paths in refusals leave it out. */
-    record Content<T>(@Nullable T of) {}
+    public record Content<T>(@Nullable T of) {}
+
+    /** Forms that mean the same as what they stand for, so that a field may change between types that have them. */
+    private static final List<Class<?>> TRANSPARENT = List.of(
+            String.class, Collection.class, Map.class, Content.class, BuiltInConversions.Pair.class, Instant.class);
+
+    @SuppressWarnings("unchecked") // codecs pass only objects of these classes
+    public static <T, F> Conversion of(
+            Class<T> type,
+            Class<F> form,
+            Function<? super T, ? extends F> toForm,
+            Function<? super F, ? extends T> fromForm) {
+        return new Conversion(type, form, (Function<Object, Object>) toForm, (Function<Object, Object>) fromForm);
+    }
 
     Codec codec(JavaType converted, ValueCodecs codecs) {
         TypeFactory types = codecs.types();
@@ -20,7 +37,13 @@ public record Conversion(
         boolean passesArguments = arguments.length > 0 && arguments.length == form.getTypeParameters().length;
         TypeCodec ofForm =
                 codecs.of(passesArguments ? types.constructParametricType(form, arguments) : types.constructType(form));
+        boolean isTransparent = type == int[].class || TRANSPARENT.stream().anyMatch(it -> it.isAssignableFrom(form));
         return new Codec() {
+            @Override
+            public Shape shape() {
+                return isTransparent ? Shape.TRANSPARENT : Shape.OPAQUE;
+            }
+
             @Override
             public void write(Object value, ValueWriter out) {
                 out.enter(value, ValueWriter.Created.FROM_PARTS);

@@ -3,7 +3,6 @@ package io.swell.shared.codec;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -25,11 +24,14 @@ import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.PropertyWriter;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.util.Converter;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -154,13 +156,13 @@ public final class JacksonForms {
         return new Codec() {
             @Override
             public void write(Object value, ValueWriter out) throws IOException {
-                out.cbor().writeBinary(writer.writeValueAsBytes(new AtomicReference<>(value)));
+                out.wire().writeBytes(writer.writeValueAsBytes(new AtomicReference<>(value)));
             }
 
             @Override
             public Object read(ValueReader in) throws IOException {
-                in.expect(JsonToken.VALUE_EMBEDDED_OBJECT, type.getRawClass());
-                return reader.readValue(in.cbor().getBinaryValue());
+                in.expect(Token.BYTES, type.getRawClass());
+                return reader.readValue(in.wire().bytes());
             }
         };
     }
@@ -187,6 +189,16 @@ public final class JacksonForms {
             @Override
             public Object read(ValueReader in) throws IOException {
                 return chosen().read(in);
+            }
+
+            @Override
+            public Shape shape() {
+                return chosen().shape();
+            }
+
+            @Override
+            public List<String> fieldNames() {
+                return chosen().fieldNames();
             }
         };
     }

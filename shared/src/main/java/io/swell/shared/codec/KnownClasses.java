@@ -161,14 +161,24 @@ public final class KnownClasses {
         return byName.get(name);
     }
 
+    /** The same, or an array of a known class. */
+    @Nullable
     Class<?> named(String name) {
         Class<?> type = byName.get(name);
-        if (type != null) {
+        if (type != null || !name.startsWith("[") || name.length() >= LONGEST_NAME) {
             return type;
-        } else if (name.startsWith("[") && name.length() < LONGEST_NAME) {
-            return named(name.substring(1)).arrayType();
         }
-        throw new ValueRefusal("cannot be read: class " + LogText.oneLine(ShortText.of(name, LONGEST_NAME))
+        Class<?> element = named(name.substring(1));
+        return element == null ? null : element.arrayType();
+    }
+
+    static ValueRefusal unknown(String name) {
+        return new ValueRefusal("cannot be read: class " + printable(name.replace("[", ""))
                 + " is not known to this process; name it in Swell.accept or in a ValueModule");
+    }
+
+    /** For a name from a message. */
+    static String printable(String name) {
+        return LogText.oneLine(ShortText.of(name, LONGEST_NAME));
     }
 }

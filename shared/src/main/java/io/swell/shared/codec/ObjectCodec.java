@@ -1,9 +1,12 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 import io.swell.shared.codec.Creators.Creator;
 import io.swell.shared.codec.ValueWriter.Created;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
+import io.swell.shared.codec.wire.ValueInput;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -26,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * sender's values afterwards.
  */
 final class ObjectCodec implements Codec {
-
-    /** The key of the elements, if the class extends a collection of the JDK. */
-    private static final String ELEMENTS = "[]";
 
     private final Class<?> type;
     private final SentFields fields;
@@ -125,6 +125,17 @@ final class ObjectCodec implements Codec {
     }
 
     @Override
+    public Shape shape() {
+        return Shape.FIELDS;
+    }
+
+    @Override
+    public List<String> fieldNames() {
+        return Stream.concat(fields.names().stream(), Stream.ofNullable(elements == null ? null : SentFields.ELEMENTS))
+                .toList();
+    }
+
+    @Override
     public List<Part> parts() {
         return Stream.concat(fields.parts().stream(), elements == null ? Stream.empty() : elements.parts().stream())
                 .toList();
@@ -138,12 +149,15 @@ final class ObjectCodec implements Codec {
         fields.write(value, out);
         if (elements != null) {
             requireSameSetting(value, elements);
-            out.cbor().writeFieldName(ELEMENTS);
+            Kind kind = new Kind(elements.shape(), true, "", List.of());
+            out.wire().beginField(SentFields.ELEMENTS);
+            out.beginKind(kind);
             out.enter(elements, Created.AS_CONTAINER);
-            out.cbor().writeStartArray();
+            out.wire().beginList();
             elements.writeEntries(value, out);
-            out.cbor().writeEndArray();
+            out.wire().endList();
             out.leave();
+            out.endKind(kind);
         }
         out.endObject();
     }
@@ -171,17 +185,16 @@ final class ObjectCodec implements Codec {
 
     @Override
     public Object read(ValueReader in) throws IOException {
-        if (in.cbor().currentToken() == JsonToken.VALUE_NUMBER_INT) {
-            int number = in.cbor().getIntValue();
-            Object known = in.known(number);
-            return known == null ? in.skipped(number, this) : known;
+        int earlier = in.wire().reference();
+        if (earlier != ValueInput.NONE) {
+            Object known = in.known(earlier);
+            return known == null ? in.skipped(earlier, this) : known;
         }
-        in.expect(JsonToken.START_OBJECT, type);
-        int number = in.number();
+        in.expect(Token.FIELDS, type);
+        int number = in.wire().numberOfObject();
         Object known = in.known(number);
         if (known != null) { // within an object that was skipped at first
-            in.cbor().nextToken();
-            skipFields(in);
+            in.wire().skip();
             return known;
         }
         int mark = in.fillings();
@@ -189,7 +202,8 @@ final class ObjectCodec implements Codec {
         if (object != null) {
             in.begin(number, object);
         }
-        @Nullable Object[] values = fields.read(in, ELEMENTS);
+        @Nullable Object[] values = fields.newValues();
+        boolean hasElements = fields.read(in, values);
         if (object == null) {
             in.fillFrom(mark);
             object = Objects.requireNonNull(creator).create(values);
@@ -198,7 +212,7 @@ final class ObjectCodec implements Codec {
             addInitialValues(values, creator);
         }
         setFields(object, values);
-        if (in.cbor().currentToken() == JsonToken.FIELD_NAME) {
+        if (hasElements) {
             readElements(object, values, in);
         }
         in.end(number);
@@ -228,11 +242,15 @@ final class ObjectCodec implements Codec {
 
     /** The class's own {@code add} or {@code put} may need its fields, change them, or change the elements. */
     private void readElements(Object object, @Nullable Object[] values, ValueReader in) throws IOException {
-        if (elements == null || in.cbor().nextToken() != JsonToken.START_ARRAY) {
+        Token token = in.wire().next();
+        Kind sent = in.wire().kind();
+        if (elements == null || token != Token.LIST || (sent != null && sent.shape() != elements.shape())) {
             throw in.mismatch(type);
         }
         CollectionCodec.Entries entries = elements.readEntries(in);
-        in.cbor().nextToken();
+        if (in.wire().nextName() != null) {
+            throw in.mismatch(type);
+        }
         ValueReader.Filling filling = CollectionCodec.filling(object, entries);
         if (entries.areIncomplete()) {
             in.fillLater(filling);
@@ -242,14 +260,6 @@ final class ObjectCodec implements Codec {
         setFields(object, values);
         if (!CollectionCodec.holds(object, entries)) {
             throw ValueRefusal.of(type, "its elements change when they are added again; " + Cures.CONVERT);
-        }
-    }
-
-    private static void skipFields(ValueReader in) throws IOException {
-        while (in.cbor().currentToken() == JsonToken.FIELD_NAME) {
-            in.cbor().nextToken();
-            in.cbor().skipChildren();
-            in.cbor().nextToken();
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -31,6 +32,16 @@ final class RecordCodec implements Codec {
     }
 
     @Override
+    public Shape shape() {
+        return Shape.FIELDS;
+    }
+
+    @Override
+    public List<String> fieldNames() {
+        return fields.names();
+    }
+
+    @Override
     public List<Part> parts() {
         return fields.parts();
     }
@@ -38,17 +49,20 @@ final class RecordCodec implements Codec {
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
         out.enter(value, ValueWriter.Created.FROM_PARTS);
-        out.cbor().writeStartObject();
+        out.wire().beginFields();
         fields.write(value, out);
-        out.cbor().writeEndObject();
+        out.wire().endFields();
         out.leave();
     }
 
     @Override
     public Object read(ValueReader in) throws IOException {
-        in.expect(JsonToken.START_OBJECT, type);
+        in.expect(Token.FIELDS, type);
         int mark = in.fillings();
-        @Nullable Object[] values = fields.read(in, "");
+        @Nullable Object[] values = fields.newValues();
+        if (fields.read(in, values)) {
+            throw in.mismatch(type);
+        }
         in.fillFrom(mark);
         @Nullable Object[] arguments = new Object[places.length];
         for (int i = 0; i < arguments.length; i++) {

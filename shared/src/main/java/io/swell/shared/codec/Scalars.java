@@ -1,78 +1,106 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
+import io.swell.shared.codec.wire.ValueInput;
+import io.swell.shared.codec.wire.ValueOutput;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Serializes enums, and the simple values that CBOR supports directly, such as numbers and strings. */
+/** Serializes enums, and the simple values that the formats support directly, such as numbers and strings. */
 final class Scalars {
 
     /** One class for all, so that the JIT compiler can inline it where most values pass. */
     enum Item implements Codec {
-        BOOLEAN(Boolean.class, JsonToken.VALUE_TRUE, JsonToken.VALUE_FALSE),
-        BYTE(Byte.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
-        SHORT(Short.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
-        CHARACTER(Character.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
-        INTEGER(Integer.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
-        LONG(Long.class, JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_NUMBER_INT),
-        FLOAT(Float.class, JsonToken.VALUE_NUMBER_FLOAT, JsonToken.VALUE_NUMBER_INT),
-        DOUBLE(Double.class, JsonToken.VALUE_NUMBER_FLOAT, JsonToken.VALUE_NUMBER_INT),
-        TEXT(String.class, JsonToken.VALUE_STRING, JsonToken.VALUE_EMBEDDED_OBJECT),
-        BYTES(byte[].class, JsonToken.VALUE_EMBEDDED_OBJECT, JsonToken.VALUE_EMBEDDED_OBJECT),
-        LONGS(long[].class, JsonToken.START_ARRAY, JsonToken.START_ARRAY);
+        BOOLEAN(Boolean.class),
+        BYTE(Byte.class),
+        SHORT(Short.class),
+        CHARACTER(Character.class),
+        INTEGER(Integer.class),
+        LONG(Long.class),
+        FLOAT(Float.class),
+        DOUBLE(Double.class),
+        TEXT(String.class),
+        BYTES(byte[].class),
+        LONGS(long[].class);
 
         private final Class<?> type;
-        private final JsonToken usual;
-        private final JsonToken other;
 
-        Item(Class<?> type, JsonToken usual, JsonToken other) {
+        Item(Class<?> type) {
             this.type = type;
-            this.usual = usual;
-            this.other = other;
+        }
+
+        @Override
+        public Shape shape() {
+            return this == CHARACTER ? Shape.OPAQUE : Shape.PLAIN;
         }
 
         @Override
         public void write(Object value, ValueWriter out) throws IOException {
-            CBORGenerator cbor = out.cbor();
+            ValueOutput wire = out.wire();
             switch (this) {
-                case BOOLEAN -> cbor.writeBoolean((Boolean) value);
-                case BYTE, SHORT, INTEGER -> cbor.writeNumber(((Number) value).intValue());
-                case CHARACTER -> cbor.writeNumber((int) ((Character) value).charValue());
-                case LONG -> cbor.writeNumber(((Long) value).longValue());
-                case FLOAT -> cbor.writeNumber(((Float) value).floatValue());
-                case DOUBLE -> cbor.writeNumber(((Double) value).doubleValue());
-                case TEXT -> writeText(cbor, (String) value);
-                case BYTES -> cbor.writeBinary((byte[]) value);
-                case LONGS -> cbor.writeArray((long[]) value, 0, ((long[]) value).length);
+                case BOOLEAN -> wire.writeBoolean((Boolean) value);
+                case BYTE, SHORT, INTEGER, LONG -> wire.writeWhole(((Number) value).longValue());
+                case CHARACTER -> wire.writeWhole((Character) value);
+                case FLOAT -> wire.writeFloat((Float) value);
+                case DOUBLE -> wire.writeDouble((Double) value);
+                case TEXT -> wire.writeText((String) value);
+                case BYTES -> wire.writeBytes((byte[]) value);
+                case LONGS -> wire.writeLongs((long[]) value);
             }
         }
 
         @Override
         public Object read(ValueReader in) throws IOException {
-            CBORParser cbor = in.cbor();
-            if (cbor.currentToken() != usual) {
-                in.expect(other, type);
+            ValueInput wire = in.wire();
+            Token token = wire.token();
+            Object value =
+                    switch (this) {
+                        case BOOLEAN -> token == Token.TRUE || token == Token.FALSE ? token == Token.TRUE : null;
+                        case BYTE -> (byte) whole(in, Byte.MIN_VALUE, Byte.MAX_VALUE);
+                        case SHORT -> (short) whole(in, Short.MIN_VALUE, Short.MAX_VALUE);
+                        case CHARACTER -> (char) whole(in, Character.MIN_VALUE, Character.MAX_VALUE);
+                        case INTEGER -> (int) whole(in, Integer.MIN_VALUE, Integer.MAX_VALUE);
+                        case LONG -> whole(in, Long.MIN_VALUE, Long.MAX_VALUE);
+                        case FLOAT -> asFloat(fraction(in));
+                        case DOUBLE -> fraction(in);
+                        case TEXT -> wire.text();
+                        case BYTES -> token == Token.BYTES ? wire.bytes() : null;
+                        case LONGS -> wire.longs();
+                    };
+            if (value == null) {
+                throw in.mismatch(type);
             }
-            return switch (this) {
-                case BOOLEAN -> cbor.getBooleanValue();
-                case BYTE -> cbor.getByteValue();
-                case SHORT -> cbor.getShortValue();
-                case CHARACTER -> (char) cbor.getIntValue();
-                case INTEGER -> cbor.getIntValue();
-                case LONG -> cbor.getLongValue();
-                case FLOAT -> cbor.getFloatValue();
-                case DOUBLE -> cbor.getDoubleValue();
-                case TEXT -> readText(cbor);
-                case BYTES -> cbor.getBinaryValue();
-                case LONGS -> readLongs(cbor);
-            };
+            return value;
+        }
+
+        private long whole(ValueReader in, long least, long most) throws IOException {
+            in.expect(Token.WHOLE, type);
+            long value = in.wire().whole();
+            if (value < least || value > most) {
+                throw in.mismatch(type);
+            }
+            return value;
+        }
+
+        private double fraction(ValueReader in) throws IOException {
+            return in.wire().token() == Token.FRACTION
+                    ? in.wire().fraction()
+                    : (double) whole(in, -EXACT_IN_DOUBLE, EXACT_IN_DOUBLE);
+        }
+
+        private static @Nullable Float asFloat(double value) {
+            return Double.compare((float) value, value) == 0 ? (float) value : null;
         }
     }
+
+    /** A double holds all whole numbers up to this one. */
+    private static final long EXACT_IN_DOUBLE = 1L << 53;
 
     private static final Map<Class<?>, Codec> ALL =
             Arrays.stream(Item.values()).collect(Collectors.toUnmodifiableMap(it -> it.type, it -> it));
@@ -83,63 +111,32 @@ final class Scalars {
         return ALL;
     }
 
-    /** Whether UTF-8 can hold it. It cannot hold half of a surrogate pair, which {@code substring} leaves of an emoji. */
-    static boolean isUnicode(String text) {
-        int i = 0;
-        while (i < text.length()) {
-            char unit = text.charAt(i++);
-            if (Character.isSurrogate(unit)
-                    && (i == text.length() || !Character.isSurrogatePair(unit, text.charAt(i++)))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static void writeText(CBORGenerator out, String text) throws IOException {
-        if (isUnicode(text)) {
-            out.writeString(text);
-        } else {
-            ByteBuffer units = ByteBuffer.allocate(Character.BYTES * text.length());
-            units.asCharBuffer().put(text);
-            out.writeBinary(units.array());
-        }
-    }
-
-    private static String readText(CBORParser in) throws IOException {
-        return in.currentToken() == JsonToken.VALUE_STRING
-                ? in.getText()
-                : ByteBuffer.wrap(in.getBinaryValue()).asCharBuffer().toString();
-    }
-
-    private static long[] readLongs(CBORParser in) throws IOException {
-        long[] numbers = new long[2]; // most are a time or a UUID
-        int count = 0;
-        while (in.nextToken() != JsonToken.END_ARRAY) {
-            if (count == numbers.length) {
-                numbers = Arrays.copyOf(numbers, 2 * count);
-            }
-            numbers[count++] = in.getLongValue();
-        }
-        return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
-    }
-
     /** By the names of the constants. */
+    @SuppressWarnings("EnumOrdinal") // only as an index within this process
     static Codec ofEnum(Class<?> type) {
         Map<String, Object> constants =
                 Arrays.stream(type.getEnumConstants()).collect(Collectors.toMap(it -> ((Enum<?>) it).name(), it -> it));
+        Kind[] kinds = Arrays.stream(type.getEnumConstants())
+                .map(it -> new Kind(Shape.CONSTANT, true, ((Enum<?>) it).name(), List.of()))
+                .toArray(Kind[]::new);
         return new Codec() {
             @Override
+            public Shape shape() {
+                return Shape.PLAIN;
+            }
+
+            @Override
             public void write(Object value, ValueWriter out) throws IOException {
-                out.cbor().writeString(((Enum<?>) value).name());
+                out.wire().writeConstant(kinds[((Enum<?>) value).ordinal()]);
             }
 
             @Override
             public Object read(ValueReader in) throws IOException {
-                in.expect(JsonToken.VALUE_STRING, type);
-                Object constant = constants.get(in.cbor().getText());
+                in.expect(Token.TEXT, type);
+                String name = String.valueOf(in.wire().text());
+                Object constant = constants.get(name);
                 if (constant == null) {
-                    throw new ValueRefusal("is " + in.cbor().getText() + ", which " + type.getName()
+                    throw new ValueRefusal("is " + KnownClasses.printable(name) + ", which " + type.getName()
                             + " does not have in this process; update all processes before a new constant is used");
                 }
                 return constant;
@@ -151,14 +148,20 @@ final class Scalars {
     static Codec ofOnly(Object instance) {
         return new Codec() {
             @Override
+            public Shape shape() {
+                return Shape.FIELDS;
+            }
+
+            @Override
             public void write(Object value, ValueWriter out) throws IOException {
-                out.cbor().writeStartObject();
-                out.cbor().writeEndObject();
+                out.wire().beginFields();
+                out.wire().endFields();
             }
 
             @Override
             public Object read(ValueReader in) throws IOException {
-                in.cbor().skipChildren();
+                in.expect(Token.FIELDS, instance.getClass());
+                in.wire().skip();
                 return instance;
             }
         };

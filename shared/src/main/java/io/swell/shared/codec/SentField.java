@@ -6,12 +6,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
+import io.swell.shared.codec.wire.ValueInput;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -40,7 +42,8 @@ final class SentField {
     }
 
     private final Field field;
-    private final SerializedString name;
+    private final String name;
+    private final Kind ofJackson;
     private final String step;
     private final TypeCodec codec;
     private final JavaType owner;
@@ -52,7 +55,8 @@ final class SentField {
     /** The name differs from the field's if a subclass hides the field. */
     SentField(Field field, String name, JavaType owner, ValueCodecs codecs) {
         this.field = field;
-        this.name = new SerializedString(name);
+        this.name = name;
+        this.ofJackson = new Kind(Shape.OPAQUE, true, "@" + field.getType().getSimpleName(), List.of());
         this.step = owner.hasRawClass(Conversion.Content.class) ? "" : "." + field.getName();
         this.codec = codecs.of(typeOf(field, owner, codecs.types()));
         this.owner = owner;
@@ -109,7 +113,7 @@ final class SentField {
         return annotations.stream().filter(type::isInstance).map(type::cast);
     }
 
-    SerializedString encodedName() {
+    String name() {
         return name;
     }
 
@@ -184,11 +188,14 @@ final class SentField {
             Way chosen = way();
             Object value = get(of);
             if (chosen == Way.LEFT_OUT || (chosen == Way.IF_POSSIBLE && value != null && !out.canWrite(value, codec))) {
+                out.wire().omitField();
                 return;
             }
-            out.cbor().writeFieldName(name);
+            out.wire().beginField(name);
             if (chosen == Way.BY_JACKSON && value != null) {
-                out.cbor().writeBinary(byJackson().write(of));
+                out.beginKind(ofJackson);
+                out.wire().writeBytes(byJackson().write(of));
+                out.endKind(ofJackson);
             } else {
                 codec.write(value, out);
             }
@@ -197,15 +204,19 @@ final class SentField {
         }
     }
 
-    /** Begins at the field's name. */
+    /** Begins before the value. Returns {@link SentFields#ABSENT} if the sender has left it out. */
     @Nullable
     Object read(ValueReader in) {
         try {
-            return in.cbor().nextToken() == JsonToken.VALUE_EMBEDDED_OBJECT
-                            && way() == Way.BY_JACKSON
-                            && in.cbor().getEmbeddedObject() instanceof byte[] bytes
-                    ? byJackson().read(bytes)
-                    : codec.read(in);
+            ValueInput wire = in.wire();
+            if (wire.next() == Token.ABSENT) {
+                return SentFields.ABSENT;
+            }
+            boolean isByJackson = way() == Way.BY_JACKSON
+                    && (codecs.isCompact()
+                            ? ofJackson.equals(wire.kind()) && wire.next() == Token.BYTES
+                            : wire.token() == Token.BYTES);
+            return isByJackson ? byJackson().read(wire.bytes()) : codec.read(in);
         } catch (IOException | RuntimeException e) {
             throw ValueRefusal.because(e, "read").in(step);
         }

@@ -1,8 +1,7 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import io.swell.shared.codec.wire.Kind;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -21,6 +20,13 @@ final class SentFields {
     /** In place of the value of a field that was not sent. */
     static final Object ABSENT = new Object();
 
+    /** Follows the fields if the class extends a collection of the JDK. */
+    static final String ELEMENTS = "[]";
+
+    /** The place of each field that a sender lists; -1 for those that this version of the class does not have. */
+    private record Layout(Kind sent, int[] places) {}
+
+    private volatile @Nullable Layout latest;
     private final List<SentField> fields = new ArrayList<>();
     private final Map<String, Integer> places = new HashMap<>();
 
@@ -43,6 +49,10 @@ final class SentFields {
         return fields;
     }
 
+    List<String> names() {
+        return fields.stream().map(SentField::name).toList();
+    }
+
     /** -1 if there is no such field. */
     int placeOf(String name) {
         return places.getOrDefault(name, -1);
@@ -58,41 +68,53 @@ final class SentFields {
         }
     }
 
-    /**
-     * Reads to the end of the object, from the current token if that is a field's name or the end, and otherwise from the next one.
-     *
-     * @param stop the name of a field at which to stop earlier
-     * @return by place; {@link #ABSENT} for those that were not sent
-     */
+    /** An array for {@link #read}, in which all fields are {@link #ABSENT}. */
     @Nullable
-    Object[] read(ValueReader in, String stop) throws IOException {
+    Object[] newValues() {
         @Nullable Object[] values = new Object[fields.size()];
-        int inOrder = 0;
-        CBORParser cbor = in.cbor();
-        if (cbor.currentToken() != JsonToken.FIELD_NAME && cbor.currentToken() != JsonToken.END_OBJECT) {
-            // The same version of the class sends its fields in this order, which saves looking up their names.
-            while (inOrder < values.length
-                    && cbor.nextFieldName(fields.get(inOrder).encodedName())) {
-                values[inOrder] = fields.get(inOrder).read(in);
-                inOrder++;
-            }
-            if (inOrder == values.length) {
-                cbor.nextToken();
-            }
-        }
-        Arrays.fill(values, inOrder, values.length, ABSENT);
-        while (in.cbor().currentToken() == JsonToken.FIELD_NAME
-                && !in.cbor().currentName().equals(stop)) {
-            int place = placeOf(in.cbor().currentName());
-            if (place >= 0) {
-                values[place] = fields.get(place).read(in);
-            } else {
-                in.cbor().nextToken();
-                in.cbor().skipChildren();
-            }
-            in.cbor().nextToken();
-        }
+        Arrays.fill(values, ABSENT);
         return values;
+    }
+
+    /** Reads an object's fields into their places. Returns whether {@link #ELEMENTS} follow. */
+    boolean read(ValueReader in, @Nullable Object[] values) throws IOException {
+        Kind sent = in.wire().kind();
+        if (sent != null) {
+            int[] order = layoutOf(sent).places;
+            for (int place : order) {
+                read(in, values, place);
+            }
+            return order.length < sent.fields().size();
+        }
+        String name = in.wire().nextName();
+        for (; name != null && !name.equals(ELEMENTS); name = in.wire().nextName()) {
+            read(in, values, placeOf(name));
+        }
+        return name != null;
+    }
+
+    private void read(ValueReader in, @Nullable Object[] values, int place) throws IOException {
+        if (place >= 0) {
+            values[place] = fields.get(place).read(in);
+        } else {
+            in.wire().next();
+            in.wire().skip();
+        }
+    }
+
+    private Layout layoutOf(Kind sent) {
+        Layout layout = latest;
+        if (layout == null
+                || (!layout.sent.equals(sent) && !layout.sent.fields().equals(sent.fields()))) {
+            layout = new Layout(
+                    sent,
+                    sent.fields().stream()
+                            .takeWhile(name -> !name.equals(ELEMENTS))
+                            .mapToInt(this::placeOf)
+                            .toArray());
+            latest = layout;
+        }
+        return layout;
     }
 
     static boolean lacksOne(@Nullable Object[] values) {

@@ -1,13 +1,18 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.swell.shared.codec.wire.CborInput;
+import io.swell.shared.codec.wire.CborOutput;
+import io.swell.shared.codec.wire.CompactInput;
+import io.swell.shared.codec.wire.CompactOutput;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.Kind.Shape;
+import io.swell.shared.codec.wire.Token;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -22,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads whatever a parameter, field or element of one declared type can hold: null, and objects of any subclass. The
- * name of an object's class is written unless the type implies it. Thread-safe.
+ * compact format states the class of all but plain values, so a reader notices if the sender declares another type. Thread-safe.
  */
 public final class TypeCodec {
 
-    /** Classes that the kind of a CBOR item implies: text, boolean, whole number, fraction. They keep loose data small. */
+    /** Classes that a token implies: text, boolean, whole number, fraction. They keep loose data small. */
     private static final Map<Class<?>, List<Class<?>>> BY_TOKEN = Map.of(
             Object.class, List.of(String.class, Boolean.class, Integer.class, Double.class),
             JsonNode.class, List.of(TextNode.class, BooleanNode.class, IntNode.class, DoubleNode.class));
@@ -42,23 +47,23 @@ public final class TypeCodec {
      * How the objects of one class are sent in this place.
      *
      * @param sent the class that arrives, or whose conversion applies
-     * @param name null if the place implies it
+     * @param kind null if the value is written without one
      * @param isDeclared whether the application had named the class by then
      */
-    private record Variant(
-            Class<?> actual, Class<?> sent, @Nullable SerializedString name, boolean isDeclared, Codec codec) {
+    private record Variant(Class<?> actual, Class<?> sent, @Nullable Kind kind, boolean isDeclared, Codec codec) {
 
         Variant(Class<?> actual, Codec codec) {
             this(actual, actual, null, true, codec);
         }
     }
 
-    /** How the objects are read that a message gives this name. */
-    private record Named(String name, Class<?> sent, Codec codec) {}
+    /** How the values of a kind are read. */
+    private record Named(Kind kind, Codec codec) {}
 
     private final ValueCodecs codecs;
     private final JavaType type;
     private final Class<?> boxed;
+    private final String impliedName;
     private final List<Class<?>> byToken;
     private final Map<Class<?>, Variant> written = new ConcurrentHashMap<>();
     private final Map<Class<?>, Codec> bySentClass = new ConcurrentHashMap<>();
@@ -68,11 +73,13 @@ public final class TypeCodec {
 
     private volatile @Nullable Named firstNamed;
     private volatile @Nullable Codec implied;
+    private volatile @Nullable TypeCodec inCbor;
 
     TypeCodec(ValueCodecs codecs, JavaType type) {
         this.codecs = codecs;
         this.type = type;
         this.boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
+        this.impliedName = KnownClasses.nameOf(impliedClass());
         this.byToken = BY_TOKEN.getOrDefault(boxed, List.of());
     }
 
@@ -83,17 +90,34 @@ public final class TypeCodec {
      * @throws ValueRefusal if it would not arrive whole
      */
     public byte[] toBytes(@Nullable Object value, boolean onlyDeclared) throws IOException {
-        return ValueWriter.bytesOf(value, this, onlyDeclared);
+        ValueWriter out = new ValueWriter(codecs, onlyDeclared);
+        write(value, out);
+        return out.wire().finish();
     }
 
-    /** Throws a {@link ValueRefusal} if the value cannot be created whole. */
+    /** The codec that writes this type for version 0.4. */
+    public TypeCodec inCbor() {
+        TypeCodec known = inCbor;
+        if (known == null) {
+            known = codecs.inCbor().of(type);
+            inCbor = known;
+        }
+        return known;
+    }
+
+    /** Reads both formats. Throws a {@link ValueRefusal} if the value cannot be created whole. */
     public @Nullable Object fromBytes(byte[] bytes) throws IOException {
-        return ValueReader.valueOf(bytes, this);
+        if (!wrote(bytes)) {
+            throw new ValueRefusal("has a format that this version of Swell does not know");
+        }
+        return bytes[0] == CborOutput.FIRST_BYTE
+                ? ValueReader.valueOf(new CborInput(bytes), inCbor())
+                : ValueReader.valueOf(new CompactInput(bytes), this);
     }
 
     /** Whether {@link #toBytes} wrote these. */
     public static boolean wrote(byte[] bytes) {
-        return bytes.length > 0 && bytes[0] == ValueWriter.FIRST_BYTE;
+        return bytes.length > 0 && (bytes[0] == CompactOutput.FIRST_BYTE || bytes[0] == CborOutput.FIRST_BYTE);
     }
 
     /** The parts of the type of which no value can be sent, each as a sentence that begins with the name. */
@@ -117,11 +141,11 @@ public final class TypeCodec {
     void write(@Nullable Object value, ValueWriter out) {
         try {
             if (value == null) {
-                out.cbor().writeNull();
+                out.wire().writeNull();
                 return;
             }
             Variant variant = variantOf(value.getClass());
-            if (variant.name == null) {
+            if (variant.kind == null) {
                 if (variant.codec instanceof Scalars.Item item) { // a direct call
                     item.write(value, out);
                 } else {
@@ -131,9 +155,9 @@ public final class TypeCodec {
             } else if (!variant.isDeclared) {
                 codecs.classes().sending(variant.sent, out.onlyDeclared());
             }
-            out.beginNamed(variant.name);
+            out.beginKind(variant.kind);
             variant.codec.write(value, out);
-            out.endNamed();
+            out.endKind(variant.kind);
         } catch (IOException | RuntimeException e) {
             throw ValueRefusal.because(e, "written");
         }
@@ -162,13 +186,12 @@ public final class TypeCodec {
         }
         Class<?> sent = codecs.classSent(actual, boxed);
         Codec codec = codecOf(sent);
-        boolean isImplied = sent == impliedClass() || byToken.contains(sent) || codec instanceof Codec.Refusing;
-        return new Variant(
-                actual,
-                sent,
-                isImplied ? null : new SerializedString(KnownClasses.nameOf(sent)),
-                codecs.classes().isDeclared(sent),
-                codec);
+        boolean isImplied = sent == impliedClass();
+        if (byToken.contains(sent) || codec instanceof Codec.Refusing || (isImplied && codec.shape() == Shape.PLAIN)) {
+            return new Variant(actual, codec);
+        }
+        Kind kind = new Kind(codec.shape(), isImplied, KnownClasses.nameOf(sent), codec.fieldNames());
+        return new Variant(actual, sent, kind, isImplied || codecs.classes().isDeclared(sent), codec);
     }
 
     Class<?> impliedClass() {
@@ -184,15 +207,18 @@ public final class TypeCodec {
     @Nullable
     Object read(ValueReader in) {
         try {
-            JsonToken token = in.cbor().currentToken();
-            if (token == JsonToken.VALUE_NULL && !type.isPrimitive()) {
+            Token token = in.wire().token();
+            if (token == Token.NULL && !type.isPrimitive()) {
                 return null;
-            } else if (implied instanceof Scalars.Item item) { // their classes are final
+            } else if (token != Token.WRAPPED
+                    && implied instanceof Scalars.Item item
+                    && item.shape() == Shape.PLAIN) { // a direct call
                 return item.read(in);
             }
-            Object value = token == JsonToken.START_ARRAY && in.cbor().getCurrentTag() == ValueWriter.NAMED
-                    ? readNamed(in)
-                    : impliedBy(token).read(in);
+            Kind kind = in.wire().kind();
+            in.descend();
+            Object value = kind == null ? readBare(token, in) : readOfKind(kind, in);
+            in.ascend();
             if (!boxed.isInstance(value)) {
                 throw in.mismatch(boxed);
             }
@@ -202,42 +228,61 @@ public final class TypeCodec {
         }
     }
 
-    private Object readNamed(ValueReader in) throws IOException {
-        Named named = named(String.valueOf(in.cbor().nextTextValue()));
-        in.cbor().nextToken();
-        Object value = named.codec.read(in);
-        if (in.hasElement()) {
-            throw in.mismatch(named.sent);
+    private Object readBare(Token token, ValueReader in) throws IOException {
+        if (!byToken.isEmpty()) {
+            return codecOf(byToken.get(
+                            switch (token) {
+                                case TRUE, FALSE -> 1;
+                                case WHOLE -> 2;
+                                case FRACTION -> 3;
+                                default -> 0;
+                            }))
+                    .read(in);
+        } else if (codecs.isCompact() && implied().shape() == Shape.OPAQUE) {
+            throw in.mismatch(boxed);
         }
+        return implied().read(in);
+    }
+
+    private @Nullable Object readOfKind(Kind kind, ValueReader in) throws IOException {
+        Codec codec = codecFor(kind);
+        if (codec == null) {
+            return ChangedTypes.read(kind, codecs.classes().named(kind.name()), this, in);
+        } else if (in.wire().token() != Token.WRAPPED) {
+            return codec.read(in);
+        }
+        in.wire().next();
+        Object value = codec.read(in);
+        in.wire().endKind();
         return value;
     }
 
-    private Named named(String name) {
+    /** Null if this place cannot hold the sender's class. */
+    private @Nullable Codec codecFor(Kind kind) {
         Named known = firstNamed;
-        if (known != null && known.name.equals(name)) {
-            return known;
+        if (known != null && known.kind.equals(kind)) {
+            return known.codec;
         }
-        Class<?> sent = codecs.classes().named(name);
-        if (!boxed.isAssignableFrom(sent) && !sent.isAssignableFrom(boxed)) {
-            throw new ValueRefusal("is a " + sent.getTypeName() + ", not a " + boxed.getTypeName());
+        Class<?> sent = kind.name().equals(impliedName)
+                ? impliedClass()
+                : codecs.classes().named(kind.name());
+        if (sent == null
+                || !(boxed.isAssignableFrom(sent)
+                        || (sent.isAssignableFrom(boxed)
+                                && (kind.shape() == Shape.OPAQUE || sent == codecs.classSent(boxed, boxed))))) {
+            return null;
         }
-        Named named = new Named(name, sent, codecOf(sent));
-        if (known == null) {
-            firstNamed = named;
+        Codec codec = codecOf(sent);
+        if (codecs.isCompact() && codec.shape() != kind.shape() && !(codec instanceof Codec.Refusing)) {
+            return null;
+        } else if (known == null) {
+            firstNamed = new Named(kind, codec);
         }
-        return named;
+        return codec;
     }
 
-    private Codec impliedBy(@Nullable JsonToken token) {
-        if (!byToken.isEmpty() && token != null && token.isScalarValue()) {
-            return codecOf(byToken.get(
-                    switch (token) {
-                        case VALUE_TRUE, VALUE_FALSE -> 1;
-                        case VALUE_NUMBER_INT -> 2;
-                        case VALUE_NUMBER_FLOAT -> 3;
-                        default -> 0;
-                    }));
-        }
+    /** That of the declared class itself. */
+    Codec implied() {
         Codec codec = implied;
         if (codec == null) {
             codec = codecOf(impliedClass());

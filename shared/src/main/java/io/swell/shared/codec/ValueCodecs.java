@@ -9,8 +9,12 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.swell.shared.codec.JacksonForms.Support;
+import io.swell.shared.codec.wire.CborOutput;
+import io.swell.shared.codec.wire.CompactOutput;
+import io.swell.shared.codec.wire.ValueOutput;
 import io.swell.value.ValueModule;
 import io.swell.value.ValueTypes;
+import java.io.IOException;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -42,6 +46,10 @@ public final class ValueCodecs implements ValueTypes {
     private static final Pattern GENERATED =
             Pattern.compile("CGLIB\\$\\$|\\$\\$EnhancerBy|_\\$\\$_|\\$ByteBuddy\\$|\\$MockitoMock\\$|_ClientProxy$");
 
+    /** The codecs for version 0.4; null if these are those. */
+    private final @Nullable ValueCodecs inCbor;
+
+    private final int mostBytes;
     private final TypeFactory types;
     private final JacksonForms jackson;
     private final KnownClasses classes;
@@ -62,13 +70,29 @@ public final class ValueCodecs implements ValueTypes {
      *
      * @param mapper for the classes that have a serializer of Jackson
      * @param classes which the mapper may use too
+     * @param mostBytes of a value in the compact format
      */
+    public ValueCodecs(ObjectMapper mapper, KnownClasses classes, int mostBytes) {
+        this(mapper, classes, mostBytes, new ValueCodecs(mapper, classes, mostBytes, null));
+    }
+
     public ValueCodecs(ObjectMapper mapper, KnownClasses classes) {
+        this(mapper, classes, Integer.MAX_VALUE);
+    }
+
+    private ValueCodecs(ObjectMapper mapper, KnownClasses classes, int mostBytes, @Nullable ValueCodecs inCbor) {
+        this.inCbor = inCbor;
+        this.mostBytes = mostBytes;
         this.types = mapper.getTypeFactory();
         this.jackson = new JacksonForms(mapper);
         this.classes = classes;
         ownForms().forEach(classes::add);
-        BuiltInConversions.register(this);
+        if (inCbor == null) {
+            BuiltInConversions.register(this);
+        } else {
+            convertedWithSubclasses.addAll(inCbor.convertedWithSubclasses);
+            conversions.putAll(inCbor.conversions);
+        }
         this.builtIn = Set.copyOf(conversions.values());
     }
 
@@ -77,9 +101,16 @@ public final class ValueCodecs implements ValueTypes {
         ServiceLoader.load(ValueModule.class, loader).forEach(module -> module.register(this));
     }
 
-    /** Whether UTF-8 can hold this text. */
-    public static boolean isUnicode(String text) {
-        return Scalars.isUnicode(text);
+    boolean isCompact() {
+        return inCbor != null;
+    }
+
+    ValueCodecs inCbor() {
+        return inCbor == null ? this : inCbor;
+    }
+
+    ValueOutput newOutput() throws IOException {
+        return isCompact() ? new CompactOutput(mostBytes) : new CborOutput();
     }
 
     @Override
@@ -92,9 +123,10 @@ public final class ValueCodecs implements ValueTypes {
             throw new IllegalArgumentException(
                     "the form of " + type.getName() + " must be another type, was " + form.getName());
         }
-        @SuppressWarnings("unchecked") // a primitive class cannot cast
-        Function<Object, Object> back = it -> fromForm.apply((F) it);
-        conversions.put(type, new Conversion(type, form, it -> toForm.apply(type.cast(it)), back));
+        if (inCbor != null) {
+            inCbor.convert(type, form, toForm, fromForm);
+        }
+        conversions.put(type, Conversion.of(type, form, toForm, fromForm));
         if (isAbstract(type)) {
             convertedWithSubclasses.add(type);
         }
@@ -119,6 +151,9 @@ public final class ValueCodecs implements ValueTypes {
     }
 
     private void keepNamedCollections() {
+        if (inCbor != null) {
+            inCbor.keepNamedCollections();
+        }
         if (replaced.removeIf(classes::isDeclared)) {
             byType.values().forEach(TypeCodec::forgetCodecs);
         }

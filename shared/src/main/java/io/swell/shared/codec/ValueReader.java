@@ -1,7 +1,7 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import io.swell.shared.codec.wire.Token;
+import io.swell.shared.codec.wire.ValueInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +23,9 @@ final class ValueReader {
 
     private static final int NO_CYCLE = Integer.MAX_VALUE;
 
+    /** A queue allocates its capacity at once, however few bytes state it. */
+    private static final int MOST_CAPACITY = 1 << 22;
+
     private static final class Numbered {
         private final Object object;
 
@@ -35,11 +38,11 @@ final class ValueReader {
         }
     }
 
-    private final byte[] bytes;
     private final Map<Integer, Numbered> objects = new HashMap<>();
     private final List<Filling> fillings = new ArrayList<>();
-    private CBORParser cbor;
-    private @Nullable Map<Integer, Integer> offsets;
+    private ValueInput wire;
+    private int levels;
+    private long capacity;
     private int depth;
 
     /** The depth of the outermost incomplete object that one of its own parts refers to. */
@@ -50,45 +53,56 @@ final class ValueReader {
     /** The fillings before this one are done. */
     private int filled;
 
-    private ValueReader(byte[] bytes, CBORParser cbor) {
-        this.bytes = bytes;
-        this.cbor = cbor;
+    private ValueReader(ValueInput wire) {
+        this.wire = wire;
     }
 
-    static @Nullable Object valueOf(byte[] bytes, TypeCodec codec) throws IOException {
-        try (CBORParser cbor = parser(bytes, 1)) {
-            ValueReader in = new ValueReader(bytes, cbor);
+    static @Nullable Object valueOf(ValueInput wire, TypeCodec codec) throws IOException {
+        try (wire) {
+            ValueReader in = new ValueReader(wire);
             Object value = in.next(codec);
             in.fillings.forEach(Filling::verify);
             return value;
+        } catch (RuntimeException e) {
+            throw ValueRefusal.because(e, "read");
         }
     }
 
-    private static CBORParser parser(byte[] bytes, int offset) throws IOException {
-        return ValueWriter.CBOR.createParser(bytes, offset, bytes.length - offset);
-    }
-
-    CBORParser cbor() {
-        return cbor;
+    ValueInput wire() {
+        return wire;
     }
 
     @Nullable
     Object next(TypeCodec codec) throws IOException {
-        cbor.nextToken();
+        wire.next();
         return codec.read(this);
     }
 
-    /** Goes to the next element of an array, and returns whether there is one. */
+    /** Goes to the next element of a list, and returns whether there is one. */
     boolean hasElement() throws IOException {
-        JsonToken token = cbor.nextToken();
-        if (token == null) {
-            throw new ValueRefusal("is cut off");
-        }
-        return token != JsonToken.END_ARRAY;
+        return wire.next() != Token.END;
     }
 
-    void expect(JsonToken token, Class<?> type) {
-        if (cbor.currentToken() != token) {
+    void descend() {
+        if (++levels > ValueInput.DEEPEST) {
+            throw new ValueRefusal("is nested more than " + ValueInput.DEEPEST + " levels deep");
+        }
+    }
+
+    void ascend() {
+        levels--;
+    }
+
+    void allocate(int places) {
+        capacity += places;
+        if (capacity > MOST_CAPACITY) {
+            throw new ValueRefusal("has a capacity of more than " + MOST_CAPACITY
+                    + ", with the value's other queues; send a LinkedBlockingQueue");
+        }
+    }
+
+    void expect(Token token, Class<?> type) {
+        if (wire.token() != token) {
             throw mismatch(type);
         }
     }
@@ -99,19 +113,10 @@ final class ValueReader {
                         + "; the sender declares another type for it, so add a new field or method in place of changing a type");
     }
 
-    /** The number at the start of an object; -1 if it has none. Ends at that number, or else at the first field or the end. */
-    int number() throws IOException {
-        if (!cbor.nextFieldName(ValueWriter.NUMBER)) {
-            return -1;
-        }
-        cbor.nextToken();
-        return cbor.getIntValue();
-    }
-
     /** The object with this number, if it has been read. */
     @Nullable
     Object known(int number) {
-        Numbered known = objects.get(number);
+        Numbered known = number == ValueInput.NONE ? null : objects.get(number);
         if (known == null) {
             return null;
         }
@@ -122,35 +127,15 @@ final class ValueReader {
 
     /** Reads an object whose first occurrence was skipped, since this version of a class does not have that field. */
     Object skipped(int number, Codec codec) throws IOException {
-        Integer offset = offsets().get(number);
-        if (offset == null) {
-            throw new ValueRefusal("refers to an object that the message does not contain");
-        }
-        CBORParser outer = cbor;
-        try (CBORParser again = parser(bytes, offset)) {
-            cbor = again;
-            again.nextToken();
+        ValueInput outer = wire;
+        descend();
+        try (ValueInput again = outer.at(number)) {
+            wire = again;
             return codec.read(this);
         } finally {
-            cbor = outer;
+            wire = outer;
+            ascend();
         }
-    }
-
-    private Map<Integer, Integer> offsets() throws IOException {
-        if (offsets == null) {
-            offsets = new HashMap<>();
-            try (CBORParser all = parser(bytes, 1)) {
-                while (all.nextToken() != null) {
-                    if (all.currentToken() == JsonToken.FIELD_NAME
-                            && all.currentName().equals(ValueWriter.NUMBER.getValue())) {
-                        // The object begins with the one byte before its first key.
-                        int offset = (int) all.currentTokenLocation().getByteOffset() - 1;
-                        offsets.put(all.nextIntValue(-1), offset);
-                    }
-                }
-            }
-        }
-        return offsets;
     }
 
     /** From now on, references to the number give this object. */

@@ -1,5 +1,6 @@
 package io.swell.shared.codec;
 
+import io.swell.shared.codec.wire.ValueOutput;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
@@ -38,12 +39,20 @@ public final class ValueRefusal extends RuntimeException {
     static ValueRefusal because(Exception failure, String doing) {
         if (failure instanceof ValueRefusal refusal) {
             return refusal;
+        } else if (failure instanceof ValueOutput.Full) {
+            return new ValueRefusal(
+                    "makes the value take " + failure.getMessage() + "; raise swell.values.max-size, or send a stream",
+                    failure);
         }
         Throwable cause = failure instanceof ReflectiveOperationException && failure.getCause() != null
                 ? failure.getCause()
                 : failure;
         String message = LogText.oneLine(ShortText.of(Failures.message(cause), LONGEST_CAUSE));
         return new ValueRefusal("cannot be " + doing + ": " + cause.getClass().getSimpleName() + ": " + message, cause);
+    }
+
+    public boolean isTooLarge() {
+        return getCause() instanceof ValueOutput.Full;
     }
 
     ValueRefusal in(String step) {

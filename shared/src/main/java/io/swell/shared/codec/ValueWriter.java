@@ -1,11 +1,9 @@
 package io.swell.shared.codec;
 
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import java.io.ByteArrayOutputStream;
+import io.swell.shared.codec.wire.Kind;
+import io.swell.shared.codec.wire.ValueInput;
+import io.swell.shared.codec.wire.ValueOutput;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,19 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueWriter {
 
-    /** Reserved in CBOR, so that no message that Jackson writes begins with it. */
-    static final byte FIRST_BYTE = (byte) 0xFC;
-
-    /** Registered with IANA for an array of a type's name and its value. */
-    static final int NAMED = 27;
-
-    /** The key of an object's number, which precedes its fields. */
-    static final SerializedString NUMBER = new SerializedString("#");
-
-    static final CBORFactory CBOR = new CBORFactory();
-
-    /** Jackson reads at most 1,000 levels. */
-    private static final int DEEPEST = 998;
+    private static final int DEEPEST = ValueInput.DEEPEST - 2;
 
     /** How the reader creates something that has parts. */
     enum Created {
@@ -45,30 +31,23 @@ final class ValueWriter {
     /** Something whose parts are being written. */
     private record Open(Object value, Created created, int depth, @Nullable Open outer) {}
 
-    private CBORGenerator cbor;
+    private final ValueCodecs codecs;
+    private ValueOutput wire;
     private boolean onlyDeclared;
     private boolean isTrial;
     private int names;
     private @Nullable Open open;
     private @Nullable IdentityHashMap<Object, Integer> numbers;
-    private final List<Object> inOrder = new ArrayList<>();
+    private final List<Object> numberedInTrial = new ArrayList<>();
 
-    private ValueWriter(CBORGenerator cbor, boolean onlyDeclared) {
-        this.cbor = cbor;
+    ValueWriter(ValueCodecs codecs, boolean onlyDeclared) throws IOException {
+        this.codecs = codecs;
+        this.wire = codecs.newOutput();
         this.onlyDeclared = onlyDeclared;
     }
 
-    static byte[] bytesOf(@Nullable Object value, TypeCodec codec, boolean onlyDeclared) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(1);
-        bytes.write(FIRST_BYTE);
-        try (CBORGenerator cbor = CBOR.createGenerator(bytes)) {
-            codec.write(value, new ValueWriter(cbor, onlyDeclared));
-        }
-        return bytes.toByteArray();
-    }
-
-    CBORGenerator cbor() {
-        return cbor;
+    ValueOutput wire() {
+        return wire;
     }
 
     /** Whether a class that this process does not declare is refused, as another process with the same code would refuse it. */
@@ -76,17 +55,17 @@ final class ValueWriter {
         return onlyDeclared;
     }
 
-    void beginNamed(SerializedString name) throws IOException {
-        names++;
-        requireDepth();
-        cbor.writeTag(NAMED);
-        cbor.writeStartArray();
-        cbor.writeString(name);
+    void beginKind(Kind kind) throws IOException {
+        if (!kind.isImplied()) {
+            names++;
+            requireDepth();
+        }
+        wire.beginKind(kind);
     }
 
-    void endNamed() throws IOException {
-        names--;
-        cbor.writeEndArray();
+    void endKind(Kind kind) throws IOException {
+        names -= kind.isImplied() ? 0 : 1;
+        wire.endKind(kind);
     }
 
     /** Begins the parts of a value that has no number. */
@@ -113,21 +92,21 @@ final class ValueWriter {
         Integer known = numbers.get(value);
         if (known != null) {
             requireNoCycleThroughParts(value);
-            cbor.writeNumber(known);
+            wire.writeReference(known);
             return false;
         }
         push(value, created);
-        numbers.put(value, inOrder.size());
-        cbor.writeStartObject();
-        cbor.writeFieldName(NUMBER);
-        cbor.writeNumber(inOrder.size());
-        inOrder.add(value);
+        wire.beginFields();
+        numbers.put(value, wire.writeNumberOfObject());
+        if (isTrial) {
+            numberedInTrial.add(value);
+        }
         return true;
     }
 
     void endObject() throws IOException {
         leave();
-        cbor.writeEndObject();
+        wire.endFields();
     }
 
     /** For an object that occurs again. If it is still open, all that lies between is a cycle. */
@@ -165,28 +144,31 @@ final class ValueWriter {
         if (isTrial) {
             return false;
         }
-        CBORGenerator real = cbor;
+        ValueOutput real = wire;
         Open wasOpen = open;
         int hadNames = names;
-        int hadNumbers = inOrder.size();
         boolean wasOnlyDeclared = onlyDeclared;
-        try (CBORGenerator nowhere = CBOR.createGenerator(OutputStream.nullOutputStream())) {
-            cbor = nowhere;
+        try {
+            wire = codecs.newOutput();
             isTrial = true;
             onlyDeclared = true;
             codec.write(value, this);
             return true;
         } catch (ValueRefusal cannotBeSent) {
+            if (cannotBeSent.isTooLarge()) {
+                throw cannotBeSent;
+            }
             return false;
         } finally {
-            cbor = real;
+            wire = real;
             open = wasOpen;
             names = hadNames;
             isTrial = false;
             onlyDeclared = wasOnlyDeclared;
-            while (numbers != null && inOrder.size() > hadNumbers) {
-                numbers.remove(inOrder.remove(inOrder.size() - 1));
+            if (numbers != null) {
+                numberedInTrial.forEach(numbers::remove);
             }
+            numberedInTrial.clear();
         }
     }
 }

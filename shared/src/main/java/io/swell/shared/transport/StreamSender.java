@@ -95,7 +95,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private CompletableFuture<Flow.Subscription> requesting = subscription;
 
     private @Nullable ActorRef<HandleCommand> reader;
-    private WireFormat readerFormat = WireFormat.FIELDS;
+    private WireFormat readerFormat = WireFormat.COMPACT;
     private @Nullable HandleCommand lastAnswer;
     private @Nullable LongFunction<HandleCommand> failure;
     private boolean isCompleted;
@@ -209,7 +209,15 @@ public final class StreamSender extends AbstractBehavior<Object> {
         owner.failed(thrown);
         // Its qualified name would tell the caller that nothing has run.
         String type = Failures.type(thrown).replace(HandlerFailed.TRY_AGAIN, "TryAgain");
-        failure = id -> new RequestFailed(id, type, Failures.message(thrown), false, false, Optional.of(described));
+        // The reader, and so its format, may not be known yet.
+        failure = id -> new RequestFailed(
+                id,
+                type,
+                Failures.message(thrown),
+                false,
+                false,
+                Optional.of(
+                        described.encode(SerializationExtension.get(getContext().getSystem()), readerFormat)));
     }
 
     private void answer(ActorRef<HandleCommand> to) {

@@ -56,7 +56,7 @@ public final class DeclaredType {
         if (value != null && isBound(value)) {
             return format.encode(value, receiver);
         }
-        return asDeclared(format.attempt("write", name, () -> codec.toBytes(value, receiver == Receiver.SAME_CODE)));
+        return asDeclared(format.attempt("write", name, () -> receiver.bytesOf(value, codec)));
     }
 
     private boolean isBound(Object value) {

@@ -21,8 +21,8 @@ public final class Payload {
     /**
      * The bytes of a value, and their serializer.
      *
-     * @param reads 1 if the sender reads {@link WireFormat#FIELDS}; version 0.4 needs it
-     * @param attachments the files of a call in JSON, to which the bytes refer
+     * @param reads 1 if the sender reads only {@link WireFormat#FIELDS}, and 2 if also {@link WireFormat#COMPACT}
+     * @param attachments files and large values, to which the bytes refer
      */
     public record Encoded(
             int serializerId,
@@ -35,7 +35,7 @@ public final class Payload {
         public Encoded {}
 
         public Encoded(int serializerId, String manifest, byte[] bytes) {
-            this(serializerId, manifest, bytes, 1, List.of());
+            this(serializerId, manifest, bytes, WireFormat.READS, List.of());
         }
     }
 
@@ -70,12 +70,12 @@ public final class Payload {
      * @throws NotSerializableException if the value cannot be written
      */
     public Payload encode(Serialization serialization) throws NotSerializableException {
-        return encode(serialization, WireFormat.FIELDS);
+        return encode(serialization, WireFormat.COMPACT);
     }
 
     /** The format in which the sender of this request reads the response. */
     public WireFormat senderFormat() {
-        return WireFormat.FIELDS;
+        return encoded == null || encoded.reads() >= WireFormat.READS ? WireFormat.COMPACT : WireFormat.FIELDS;
     }
 
     /** The object, if it was passed within this process; null if it is encoded. */

@@ -34,6 +34,7 @@ import io.swell.shared.codec.KnownClasses;
 import io.swell.shared.codec.TypeCodec;
 import io.swell.shared.codec.ValueCodecs;
 import io.swell.shared.codec.ValueRefusal;
+import io.swell.shared.codec.wire.ValueOutput;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
@@ -93,11 +94,17 @@ public final class PayloadFormat implements Extension {
     /** For whom a value is written. */
     enum Receiver {
         CURRENT,
+        /** A process of version 0.4. */
+        PREVIOUS,
         /** This process, in place of another with the same code, which knows only the classes that the code declares. */
         SAME_CODE;
 
         static Receiver reading(WireFormat format) {
-            return CURRENT;
+            return format == WireFormat.COMPACT ? CURRENT : PREVIOUS;
+        }
+
+        byte[] bytesOf(@Nullable Object value, TypeCodec codec) throws IOException {
+            return (this == PREVIOUS ? codec.inCbor() : codec).toBytes(value, this == SAME_CODE);
         }
     }
 
@@ -253,18 +260,18 @@ public final class PayloadFormat implements Extension {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
                 return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
-            } else if (receiver == Receiver.CURRENT && mayHaveFiles(value)) {
+            } else if (receiver != Receiver.SAME_CODE && mayHaveFiles(value)) {
                 List<byte[]> files = new ArrayList<>(0);
                 return new Encoded(
                         IDENTIFIER,
                         name(value),
                         Attachments.write(mapper.writerFor(Object.class), value, files),
-                        1,
+                        WireFormat.READS,
                         files);
             }
             byte[] bytes = isOwn(value)
                     ? mapper.writerFor(Object.class).writeValueAsBytes(value)
-                    : ofObject.toBytes(value, receiver == Receiver.SAME_CODE);
+                    : receiver.bytesOf(value, ofObject);
             return new Encoded(IDENTIFIER, name(value), bytes);
         });
     }
@@ -306,7 +313,7 @@ public final class PayloadFormat implements Extension {
                 && some.isPresent()
                 && serializerOf(some.get()).isEmpty()) {
             return Optional.empty();
-        } else if (value instanceof String string && !ValueCodecs.isUnicode(string)) {
+        } else if (value instanceof String string && !ValueOutput.isUnicode(string)) {
             return Optional.empty();
         }
         return isBound(value.getClass()) ? bound.computeIfAbsent(value.getClass(), this::boundTo) : Optional.empty();

@@ -7,13 +7,18 @@ import akka.actor.typed.ActorRef;
  * actor, which reaches every handle through a controller of any version. A caller shows it in each request.
  */
 public enum WireFormat {
-    /** That of {@link io.swell.shared.codec.ValueCodecs}. */
-    FIELDS;
+    /** CBOR with the names of the fields in each object. Version 0.4 reads no other. */
+    FIELDS,
+    /** Names each class and its fields once. */
+    COMPACT;
 
-    /** Ends the name of a replica. Without it, version 0.4 would send a format that loses data. */
-    public static final String MARK = "+";
+    /** Ends the name of a replica that reads {@link #COMPACT}. Without the last sign, version 0.4 would send a format that loses data. */
+    public static final String MARK = "++";
+
+    /** The same in a request. */
+    static final int READS = 2;
 
     public static WireFormat of(ActorRef<?> replica) {
-        return FIELDS;
+        return replica.path().name().endsWith(MARK) ? COMPACT : FIELDS;
     }
 }

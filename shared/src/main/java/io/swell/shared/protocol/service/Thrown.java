@@ -1,11 +1,14 @@
 package io.swell.shared.protocol.service;
 
+import akka.serialization.Serialization;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.payload.WireFormat;
+import java.io.NotSerializableException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,14 +19,14 @@ import java.util.stream.Stream;
  * An exception as data, so that a process without its class can show it. Limited in size, to fit into any message.
  *
  * @param classes the names of its class and of all superclasses
- * @param declared an encoded {@link ServiceCall.Threw}, if it is a failure that its method declares. Older versions do not send it
+ * @param declared a {@link ServiceCall.Threw}, if it is a failure that its method declares
  */
 public record Thrown(
         List<String> classes,
         Optional<String> message,
         List<Frame> frames,
         Optional<Thrown> cause,
-        @JsonInclude(Include.NON_ABSENT) Optional<Payload.Encoded> declared) {
+        @JsonInclude(Include.NON_ABSENT) Optional<Payload> declared) {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Thrown {}
@@ -80,6 +83,9 @@ public record Thrown(
         }
     }
 
+    /** A failure is sent in an ordinary message. */
+    private static final int LARGEST_DECLARED = 32 * 1_024;
+
     private static final int MOST_FRAMES = 48;
     private static final int MOST_CAUSES = 4;
 
@@ -111,8 +117,19 @@ public record Thrown(
         }
     }
 
-    public Thrown withDeclared(Payload.Encoded threw) {
+    public Thrown withDeclared(Payload threw) {
         return new Thrown(classes, message, frames, cause, Optional.of(threw));
+    }
+
+    /** As it is sent. Fields that cannot be sent are left out: the caller must learn of the failure, not of a field. */
+    public Thrown encode(Serialization serialization, WireFormat format) {
+        Optional<Payload> whole;
+        try {
+            whole = declared.isEmpty() ? declared : Optional.of(declared.get().encode(serialization, format));
+        } catch (NotSerializableException | RuntimeException e) {
+            whole = Optional.empty();
+        }
+        return new Thrown(classes, message, frames, cause, whole.filter(it -> it.encodedSize() <= LARGEST_DECLARED));
     }
 
     public StandIn standIn() {

@@ -1,0 +1,253 @@
+package io.swell.shared.codec.wire;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.StreamCorruptedException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a {@link CompactOutput} wrote. A count is believed only if as many bytes follow, so damaged input cannot fill the heap. */
+public final class CompactInput implements ValueInput {
+
+    private final byte[] bytes;
+    private final Kind[] kinds;
+    private final int[] shared;
+    private final int firstToken;
+    private int position = 1;
+    private int head;
+    private Token token = Token.ABSENT;
+
+    /** Of the current token: its number, its bits, its length, or the index of its kind. */
+    private long argument;
+
+    public CompactInput(byte[] bytes) throws IOException {
+        this.bytes = bytes;
+        this.kinds = new Kind[length()];
+        for (int i = 0; i < kinds.length; i++) {
+            int length = length();
+            kinds[i] = Kind.parse(bytes, position, length);
+            position += length;
+        }
+        this.shared = new int[length()];
+        for (int i = 0; i < shared.length; i++) {
+            shared[i] = (int) count();
+        }
+        this.firstToken = position;
+    }
+
+    private CompactInput(CompactInput outer, int offset) {
+        this.bytes = outer.bytes;
+        this.kinds = outer.kinds;
+        this.shared = outer.shared;
+        this.firstToken = outer.firstToken;
+        this.position = firstToken + offset;
+        this.head = outer.head;
+        this.token = outer.token;
+        this.argument = outer.argument;
+    }
+
+    @Override
+    public Token next() throws IOException {
+        require(1);
+        head = bytes[position++] & 0xFF;
+        if (head < Head.SHORT_TEXT) {
+            argument = head;
+            token = Token.WHOLE;
+        } else if (head < Head.EARLY_KIND) {
+            token = pass(head - Head.SHORT_TEXT, Token.TEXT);
+        } else if (head < Head.WHOLE) {
+            token = kindAt(head - Head.EARLY_KIND);
+        } else if (head > Head.WHOLE && head <= Head.WHOLE + Long.BYTES) {
+            token = fixed(head - Head.WHOLE, Token.WHOLE);
+        } else {
+            token = outsideRanges();
+        }
+        return token;
+    }
+
+    private Token outsideRanges() throws IOException {
+        return switch (head) {
+            case Head.NULL -> Token.NULL;
+            case Head.FALSE -> Token.FALSE;
+            case Head.TRUE -> Token.TRUE;
+            case Head.END -> Token.END;
+            case Head.ABSENT -> Token.ABSENT;
+            case Head.FLOAT -> fixed(Float.BYTES, Token.FRACTION);
+            case Head.DOUBLE -> fixed(Double.BYTES, Token.FRACTION);
+            case Head.TEXT, Head.UTF16 -> pass(length(), Token.TEXT);
+            case Head.BYTES -> pass(length(), Token.BYTES);
+            case Head.LONGS -> Token.LONGS;
+            case Head.KIND -> kindAt(count());
+            default -> throw new StreamCorruptedException("no value begins with the byte " + head);
+        };
+    }
+
+    private Token pass(int length, Token found) throws IOException {
+        require(length);
+        argument = length;
+        position += length;
+        return found;
+    }
+
+    private Token kindAt(long index) throws IOException {
+        if (index < 0 || index >= kinds.length) {
+            throw new StreamCorruptedException("the message does not list its class");
+        }
+        head = Head.KIND;
+        argument = index;
+        return kinds[(int) index].shape().token;
+    }
+
+    /** Reads the eight bytes that end with the number, where there are as many, and shifts the others out. */
+    private Token fixed(int length, Token found) throws IOException {
+        require(length);
+        position += length;
+        long bits = 0;
+        if (position >= Long.BYTES) {
+            bits = (long) CompactOutput.EIGHT_BYTES.get(bytes, position - Long.BYTES);
+        } else {
+            for (int i = 0; i < position; i++) {
+                bits = (bits >>> Byte.SIZE) | ((long) bytes[i] << (Long.SIZE - Byte.SIZE));
+            }
+        }
+        argument = bits >> (Long.SIZE - Byte.SIZE * length);
+        return found;
+    }
+
+    private long count() throws IOException {
+        long value = 0;
+        for (int at = position, shift = 0; at < bytes.length && shift < Long.SIZE; shift += 7) {
+            byte next = bytes[at++];
+            value |= (next & 0x7FL) << shift;
+            if (next >= 0) {
+                position = at;
+                return value;
+            }
+        }
+        throw new EOFException("a number does not end");
+    }
+
+    private int length() throws IOException {
+        long length = count();
+        require(length);
+        return (int) length;
+    }
+
+    private void require(long length) throws IOException {
+        if (length < 0 || length > bytes.length - position) {
+            throw new EOFException("the value is cut off");
+        }
+    }
+
+    @Override
+    public Token token() {
+        return token;
+    }
+
+    @Override
+    public @Nullable Kind kind() {
+        return head == Head.KIND && token != Token.TEXT ? kinds[(int) argument] : null;
+    }
+
+    @Override
+    public void endKind() {}
+
+    @Override
+    public long whole() {
+        return argument;
+    }
+
+    @Override
+    public double fraction() {
+        return head == Head.FLOAT ? Float.intBitsToFloat((int) argument) : Double.longBitsToDouble(argument);
+    }
+
+    @Override
+    public byte[] bytes() {
+        return Arrays.copyOfRange(bytes, position - (int) argument, position);
+    }
+
+    @Override
+    public @Nullable String text() {
+        if (token != Token.TEXT) {
+            return null;
+        }
+        return switch (head) {
+            case Head.KIND -> kinds[(int) argument].name();
+            case Head.UTF16 -> ByteBuffer.wrap(bytes()).asCharBuffer().toString();
+            default -> new String(bytes, position - (int) argument, (int) argument, StandardCharsets.UTF_8);
+        };
+    }
+
+    @Override
+    public long @Nullable [] longs() throws IOException {
+        if (token != Token.LONGS) {
+            return null;
+        }
+        long[] numbers = new long[length()];
+        for (int i = 0; i < numbers.length; i++) {
+            long bits = count();
+            numbers[i] = (bits >>> 1) ^ -(bits & 1);
+        }
+        return numbers;
+    }
+
+    @Override
+    public int reference() throws IOException {
+        if (token != Token.FIELDS || position == bytes.length || bytes[position] != (byte) Head.REFERENCE) {
+            return NONE;
+        }
+        position++;
+        int offset = (int) count();
+        if (offset < 0 || offset >= position - firstToken || Arrays.binarySearch(shared, offset) < 0) {
+            throw new StreamCorruptedException("it refers to an object that the message does not contain");
+        }
+        return offset;
+    }
+
+    @Override
+    public int numberOfObject() {
+        return Arrays.binarySearch(shared, position - firstToken) < 0 ? NONE : position - firstToken;
+    }
+
+    @Override
+    public @Nullable String nextName() {
+        return null;
+    }
+
+    @Override
+    public void skip() throws IOException {
+        skip(0);
+    }
+
+    private void skip(int depth) throws IOException {
+        if (depth > DEEPEST) {
+            throw new StreamCorruptedException("it is nested too deeply");
+        }
+        if (token == Token.LONGS) {
+            longs();
+        } else if (token == Token.LIST) {
+            while (next() != Token.END) {
+                skip(depth + 1);
+            }
+        } else if (token == Token.WRAPPED) {
+            next();
+            skip(depth + 1);
+        } else if (token == Token.FIELDS && reference() == NONE) {
+            for (int left = kinds[(int) argument].fields().size(); left > 0; left--) {
+                next();
+                skip(depth + 1);
+            }
+        }
+    }
+
+    @Override
+    public ValueInput at(int number) {
+        return new CompactInput(this, number);
+    }
+
+    @Override
+    public void close() {}
+}
