@@ -61,6 +61,7 @@
     <reactor.version>3.7.19</reactor.version>
     <guava.version>33.7.2-jre</guava.version>
     <protobuf.version>4.32.1</protobuf.version>
+    <avro.version>1.12.1</avro.version>
     <kotlin.version>2.2.21</kotlin.version>
     <lombok.version>1.18.48</lombok.version>
     <jspecify.version>1.0.1</jspecify.version>

@@ -53,7 +53,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- This and the next: their types can be sent if the application has them. -->
+      <!-- This and the next two: their types can be sent if the application has them. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
       <version>${guava.version}</version>
@@ -62,6 +62,18 @@
         <exclusion>
           <groupId>org.jspecify</groupId>
           <artifactId>jspecify</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <version>${avro.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

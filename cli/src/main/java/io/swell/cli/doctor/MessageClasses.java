@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.codec.KnownClasses;
 import io.swell.shared.codec.ValueCodecs;
+import io.swell.shared.codec.modules.LibraryModules;
 import io.swell.shared.config.DeploymentConfig;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,8 @@ public final class MessageClasses {
         config.getStringList("akka.serialization.jackson.jackson-modules").stream()
                 .flatMap(name -> load(name, loader).flatMap(MessageClasses::module).stream())
                 .forEach(mapper::registerModule);
-        ValueCodecs codecs = new ValueCodecs(mapper, new KnownClasses(mapper.getTypeFactory()));
+        ValueCodecs codecs =
+                new ValueCodecs(mapper, new KnownClasses(mapper.getTypeFactory(), LibraryModules.present()));
         codecs.registerModulesOf(loader);
         return codecs;
     }

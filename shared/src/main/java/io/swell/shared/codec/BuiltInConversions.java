@@ -81,7 +81,7 @@ final class BuiltInConversions {
 
     private record Members(List<String> names, List<JsonNode> values) {}
 
-    private static final boolean HAS_PROTOBUF = isPresent("com.google.protobuf.MessageLite");
+    private static final boolean HAS_PROTOBUF = KnownClasses.isPresent("com.google.protobuf.MessageLite");
 
     private BuiltInConversions() {}
 
@@ -93,13 +93,13 @@ final class BuiltInConversions {
         comparators(types);
         trees(types);
         JdkExceptions.register(types);
-        if (isPresent("java.sql.Timestamp")) {
+        if (KnownClasses.isPresent("java.sql.Timestamp")) {
             sql(types);
         }
-        if (isPresent("com.google.common.collect.ImmutableList")) {
+        if (KnownClasses.isPresent("com.google.common.collect.ImmutableList")) {
             GuavaConversions.register(types);
         }
-        if (isPresent(SpringConversions.ROW)) {
+        if (KnownClasses.isPresent(SpringConversions.ROW)) {
             SpringConversions.register(types);
         }
         if (HAS_PROTOBUF) {
@@ -110,15 +110,6 @@ final class BuiltInConversions {
     /** Each class of protobuf messages has its own conversion. */
     static Optional<Conversion> ofMessage(Class<?> type) {
         return HAS_PROTOBUF ? ProtobufConversions.of(type) : Optional.empty();
-    }
-
-    static boolean isPresent(String name) {
-        try {
-            Class.forName(name, false, BuiltInConversions.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
     }
 
     private static void arrays(ValueTypes types) {

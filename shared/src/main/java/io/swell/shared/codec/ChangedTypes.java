@@ -12,13 +12,10 @@ final class ChangedTypes {
 
     private ChangedTypes() {}
 
-    /**
-     * Begins at the value's kind.
-     *
-     * @param sent the sender's class; null if this process does not know it
-     */
-    static @Nullable Object read(Kind kind, @Nullable Class<?> sent, TypeCodec declared, ValueReader in)
+    /** Begins at the value's kind. */
+    static @Nullable Object read(Kind kind, KnownClasses classes, TypeCodec declared, ValueReader in)
             throws IOException {
+        Class<?> sent = classes.named(kind.name());
         Codec own = declared.implied();
         boolean isAbstract = own instanceof Codec.Refusing;
         if (sent == null && (isAbstract || !kind.isImplied())) {

@@ -31,6 +31,21 @@ public record Conversion(
         return new Conversion(type, form, (Function<Object, Object>) toForm, (Function<Object, Object>) fromForm);
     }
 
+    /** The same, but the sender refuses a value that its form would not restore. */
+    public Conversion onlyIfEqual(String cure) {
+        return new Conversion(
+                type,
+                form,
+                value -> {
+                    Object converted = toForm.apply(value);
+                    if (!value.equals(fromForm.apply(converted))) {
+                        throw ValueRefusal.of(value.getClass(), "its copy would differ; " + cure);
+                    }
+                    return converted;
+                },
+                fromForm);
+    }
+
     Codec codec(JavaType converted, ValueCodecs codecs) {
         TypeFactory types = codecs.types();
         JavaType[] arguments = converted.getBindings().getTypeParameters().toArray(JavaType[]::new);

@@ -34,7 +34,7 @@ public final class Creators {
                         ? method.invoke(null, arguments)
                         : ((Constructor<?>) code).newInstance(arguments);
             } catch (ReflectiveOperationException e) {
-                throw ValueRefusal.because(e, "created by " + code.getName());
+                throw fields.notCreated(e, values);
             }
         }
     }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,12 @@ public final class JacksonForms {
     }
 
     private final ObjectMapper mapper;
+    private final BiPredicate<Class<?>, Class<?>> isReplaced;
     private final Map<Class<?>, Support> supports = new ConcurrentHashMap<>();
 
-    JacksonForms(ObjectMapper mapper) {
+    /** @param isReplaced whether to ignore, for a class, the class of a deserializer that the application has not asked for */
+    JacksonForms(ObjectMapper mapper, BiPredicate<Class<?>, Class<?>> isReplaced) {
+        this.isReplaced = isReplaced;
         this.mapper = mapper;
     }
 
@@ -105,7 +109,9 @@ public final class JacksonForms {
     private Support find(JavaType type) throws JsonMappingException {
         Class<?> raw = type.getRawClass();
         JsonDeserializer<?> reader = deserializerOf(type);
-        if (reader instanceof BuilderBasedDeserializer) {
+        if (!(reader instanceof StdDelegatingDeserializer) && isReplaced.test(raw, reader.getClass())) {
+            return Support.NONE;
+        } else if (reader instanceof BuilderBasedDeserializer) {
             return Support.ONE_WAY;
         } else if (reader instanceof BeanDeserializerBase || reader instanceof AbstractDeserializer) {
             boolean hasValue = hasJsonValue(raw);

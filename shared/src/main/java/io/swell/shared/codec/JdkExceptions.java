@@ -131,7 +131,7 @@ public final class JdkExceptions {
                         threeTexts,
                         false,
                         it -> Arguments.of(null, it.getFile(), it.getOtherFile(), it.getReason())));
-        if (BuiltInConversions.isPresent("java.sql.SQLException")) {
+        if (KnownClasses.isPresent("java.sql.SQLException")) {
             Sql.add(twoTexts);
         }
     }

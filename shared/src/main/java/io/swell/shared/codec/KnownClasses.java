@@ -8,6 +8,7 @@ import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,15 @@ public final class KnownClasses {
 
     private final Set<Class<?>> accepted = ConcurrentHashMap.newKeySet();
 
+    private final List<LibraryModule> modules;
+    private final Map<Class<?>, List<Class<?>>> foundByModules = new ConcurrentHashMap<>();
+
     public KnownClasses(TypeFactory types) {
+        this(types, List.of());
+    }
+
+    public KnownClasses(TypeFactory types, List<LibraryModule> modules) {
+        this.modules = modules;
         this.types = types;
         Stream.of(boolean.class, byte.class, short.class, char.class, int.class, long.class, float.class, double.class)
                 .forEach(this::add);
@@ -50,7 +59,16 @@ public final class KnownClasses {
         return !isOfJava(type) && !name.startsWith("akka.") && !name.startsWith("scala.");
     }
 
-    static boolean isOfJava(Class<?> type) {
+    public static boolean isPresent(String name) {
+        try {
+            Class.forName(name, false, KnownClasses.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
+    }
+
+    public static boolean isOfJava(Class<?> type) {
         String name = type.getName();
         ClassLoader loader = type.getClassLoader();
         return !type.isArray()
@@ -91,12 +109,26 @@ public final class KnownClasses {
             Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream())
                     .forEach(parent -> parent.getBindings().getTypeParameters().forEach(this::declare));
             if (isOfApplication(raw)) {
+                foundBelow(raw).forEach(subclass -> declare(types.constructType(subclass)));
                 for (Field field : SentField.fieldsOf(raw)) {
-                    declare(SentField.typeOf(field, type, types));
+                    declare(SentField.typeOf(field, SentField.genericTypeOf(field), type, types));
                     listedIn(field).forEach(subclass -> declare(types.constructType(subclass)));
                 }
             }
         }
+    }
+
+    List<LibraryModule> modules() {
+        return modules;
+    }
+
+    /** The subclasses that a module has found, such as the cases of a sealed trait. */
+    List<Class<?>> foundBelow(Class<?> type) {
+        return isOfApplication(type) && Modifier.isAbstract(type.getModifiers())
+                ? foundByModules.computeIfAbsent(type, it -> modules.stream()
+                        .flatMap(module -> module.subclassesOf(it).stream())
+                        .toList())
+                : List.of();
     }
 
     /** Also makes it one of the {@link #subtypesOf} its supertypes. */

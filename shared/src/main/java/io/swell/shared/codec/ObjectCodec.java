@@ -32,6 +32,7 @@ final class ObjectCodec implements Codec {
 
     private final Class<?> type;
     private final SentFields fields;
+    private final SerialHooks hooks;
     private final @Nullable CollectionCodec elements;
 
     /** Creates the object before its fields are read; null if the creator must run. */
@@ -47,6 +48,7 @@ final class ObjectCodec implements Codec {
             @Nullable Constructor<?> empty,
             @Nullable Creator creator) {
         this.type = type;
+        this.hooks = SerialHooks.of(type);
         this.fields = fields;
         this.elements = elements;
         this.empty = empty;
@@ -58,10 +60,13 @@ final class ObjectCodec implements Codec {
         Class<?> raw = type.getRawClass();
         Class<?> base = SentField.baseOfJava(raw);
         CollectionKind kind = CollectionKind.of(base);
-        boolean hasTransient = SentField.instanceFields(raw).anyMatch(it -> Modifier.isTransient(it.getModifiers()));
+        SerialHooks hooks = SerialHooks.of(raw);
+        boolean hasTransient = hooks.hasTransient();
         Optional<Constructor<?>> plain = Creators.withoutParameters(raw);
         if (kind == null && hasTransient && plain.isPresent() && canBeFilled(raw)) {
             return new CollectionCodec(CollectionKind.filling(plain.get()), type, codecs);
+        } else if (hooks.needsReplacement() && codecs.isCompact()) {
+            return hooks.replacement(codecs).codec(type, codecs);
         } else if (kind == null
                 ? hasState(base)
                 : Arrays.stream(base.getConstructors()).noneMatch(it -> it.getParameterCount() == 0)) {
@@ -83,9 +88,10 @@ final class ObjectCodec implements Codec {
             return new ObjectCodec(raw, fields, elements, plain.get(), null);
         }
         Creator named = Creators.withNamedParameters(raw, fields).orElse(null);
-        if (named != null && (hasTransient || fields.all().stream().anyMatch(SentField::isIgnoredInJson))) {
+        boolean needsConstructor = hasTransient && !hooks.restoresItself();
+        if (named != null && (needsConstructor || fields.all().stream().anyMatch(SentField::isIgnoredInJson))) {
             return new ObjectCodec(raw, fields, elements, null, named);
-        } else if (hasTransient) {
+        } else if (needsConstructor) {
             return new Refusing(
                     raw,
                     "it has transient fields, and no constructor that a receiver can call to set them; "
@@ -202,8 +208,9 @@ final class ObjectCodec implements Codec {
         if (object != null) {
             in.begin(number, object);
         }
-        @Nullable Object[] values = fields.newValues();
-        boolean hasElements = fields.read(in, values);
+        @Nullable Object[] sent = fields.newValues();
+        boolean hasElements = fields.read(in, sent);
+        @Nullable Object[] values = fields.withDefaults(sent);
         if (object == null) {
             in.fillFrom(mark);
             object = Objects.requireNonNull(creator).create(values);
@@ -215,8 +222,18 @@ final class ObjectCodec implements Codec {
         if (hasElements) {
             readElements(object, values, in);
         }
-        in.end(number);
-        return object;
+        return complete(object, number, values, in, mark);
+    }
+
+    private Object complete(Object object, int number, @Nullable Object[] values, ValueReader in, int mark)
+            throws IOException {
+        if (hooks.restoresItself()) {
+            in.fillFrom(mark);
+            hooks.restore(object, () -> setFields(object, values));
+        }
+        Object resolved = hooks.resolve(object);
+        in.end(number, resolved);
+        return resolved;
     }
 
     private void addInitialValues(@Nullable Object[] values, Creator initial) {
@@ -233,8 +250,11 @@ final class ObjectCodec implements Codec {
         boolean mayBeShared = empty == null && creator != null && creator.isStatic();
         for (int place = 0; place < values.length; place++) {
             SentField field = fields.all().get(place);
-            if (values[place] != SentFields.ABSENT
-                    && !(mayBeShared && Objects.deepEquals(values[place], field.get(object)))) {
+            if (values[place] == SentFields.ABSENT) {
+                if (!mayBeShared && field.get(object) == null && !field.isIgnoredInJson()) {
+                    field.set(object, field.absent());
+                }
+            } else if (!(mayBeShared && Objects.deepEquals(values[place], field.get(object)))) {
                 field.set(object, values[place]);
             }
         }

@@ -18,10 +18,12 @@ final class RecordCodec implements Codec {
     private final SentFields fields;
     private final Constructor<?> canonical;
     private final int[] places;
+    private final SerialHooks hooks;
 
     RecordCodec(JavaType type, ValueCodecs codecs) throws NoSuchMethodException {
         RecordComponent[] components = type.getRawClass().getRecordComponents();
         this.type = type.getRawClass();
+        this.hooks = SerialHooks.of(this.type);
         this.fields = new SentFields(type, codecs);
         this.places = Arrays.stream(components)
                 .mapToInt(it -> fields.placeOf(it.getName()))
@@ -64,18 +66,19 @@ final class RecordCodec implements Codec {
             throw in.mismatch(type);
         }
         in.fillFrom(mark);
+        @Nullable Object[] completed = fields.withDefaults(values);
         @Nullable Object[] arguments = new Object[places.length];
         for (int i = 0; i < arguments.length; i++) {
-            arguments[i] = fields.argument(values, places[i]);
+            arguments[i] = fields.argument(completed, places[i]);
         }
         try {
             Object created = canonical.newInstance(arguments);
             for (int place = 0; place < values.length; place++) {
                 requireKept(fields.all().get(place), created, values[place]);
             }
-            return created;
+            return hooks.resolve(created);
         } catch (ReflectiveOperationException e) {
-            throw ValueRefusal.because(e, "created by the constructor of " + type.getSimpleName());
+            throw fields.notCreated(e, completed);
         }
     }
 

@@ -17,13 +17,16 @@ import io.swell.shared.codec.wire.ValueInput;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,7 @@ final class SentField {
     private final ValueCodecs codecs;
     private final List<Annotation> annotations;
     private volatile @Nullable Way way;
+    private volatile @Nullable Callable<@Nullable Object> empty;
     private volatile JacksonForms.@Nullable Property byJackson;
 
     /** The name differs from the field's if a subclass hides the field. */
@@ -58,7 +62,8 @@ final class SentField {
         this.name = name;
         this.ofJackson = new Kind(Shape.OPAQUE, true, "@" + field.getType().getSimpleName(), List.of());
         this.step = owner.hasRawClass(Conversion.Content.class) ? "" : "." + field.getName();
-        this.codec = codecs.of(typeOf(field, owner, codecs.types()));
+        this.codec = codecs.of(typeOf(
+                field, codecs.isCompact() ? genericTypeOf(field) : field.getGenericType(), owner, codecs.types()));
         this.owner = owner;
         this.codecs = codecs;
         this.annotations = annotationsOf(field);
@@ -90,9 +95,34 @@ final class SentField {
         return base;
     }
 
-    static JavaType typeOf(Field field, JavaType owner, TypeFactory types) {
+    /** Scala 3 gives type arguments only to a field's accessor and to the constructor. Version 0.4 does not look there. */
+    static Type genericTypeOf(Field field) {
+        Class<?> raw = field.getType();
+        if (field.getGenericType() != raw
+                || (raw != Object.class && !raw.isArray() && raw.getTypeParameters().length == 0)) {
+            return field.getGenericType();
+        }
+        try {
+            Stream<Type> ofAccessor = Stream.of(field.getDeclaringClass().getDeclaredMethods())
+                    .filter(it -> it.getName().equals(field.getName())
+                            && it.getParameterCount() == 0
+                            && it.getReturnType() == raw)
+                    .map(Method::getGenericReturnType);
+            Stream<Type> ofParameter = Stream.of(field.getDeclaringClass().getDeclaredConstructors())
+                    .flatMap(it -> Stream.of(it.getParameters()))
+                    .filter(it -> Modifier.isFinal(field.getModifiers())
+                            && it.getName().equals(field.getName())
+                            && it.getType() == raw)
+                    .map(Parameter::getParameterizedType);
+            return Stream.concat(ofAccessor, ofParameter).findFirst().orElse(raw);
+        } catch (LinkageError aSignatureNeedsAMissingJar) {
+            return raw;
+        }
+    }
+
+    static JavaType typeOf(Field field, Type generic, JavaType owner, TypeFactory types) {
         JavaType declaring = owner.findSuperType(field.getDeclaringClass());
-        return types.resolveMemberType(field.getGenericType(), (declaring == null ? owner : declaring).getBindings());
+        return types.resolveMemberType(generic, (declaring == null ? owner : declaring).getBindings());
     }
 
     /** Also those of its getter and setter, as Jackson sees them. */
@@ -222,13 +252,19 @@ final class SentField {
         }
     }
 
-    /** What a constructor gets if the sender's version of the class does not have the field. */
+    /** Its value, unless it has a default, if the sender's version of the class does not have the field. */
     @Nullable
     Object absent() {
-        if (field.getType() == Optional.class) {
-            return Optional.empty();
+        Callable<@Nullable Object> known = empty;
+        if (known == null) {
+            known = EmptyValues.of(codec.type(), codecs);
+            empty = known;
         }
-        return field.getType().isPrimitive() ? Array.get(Array.newInstance(field.getType(), 1), 0) : null;
+        try {
+            return known.call();
+        } catch (Exception e) {
+            throw ValueRefusal.because(e, "created empty").in(step);
+        }
     }
 
     @Nullable

@@ -7,8 +7,12 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +30,16 @@ final class SentFields {
     /** The place of each field that a sender lists; -1 for those that this version of the class does not have. */
     private record Layout(Kind sent, int[] places) {}
 
+    private final Class<?> type;
+    private final List<LibraryModule> modules;
+    private volatile @Nullable List<LibraryModule.Defaults> defaults;
     private volatile @Nullable Layout latest;
     private final List<SentField> fields = new ArrayList<>();
     private final Map<String, Integer> places = new HashMap<>();
 
     SentFields(JavaType type, ValueCodecs codecs) {
+        this.type = type.getRawClass();
+        this.modules = codecs.classes().modules();
         for (Field field : SentField.fieldsOf(type.getRawClass())) {
             field.setAccessible(true);
             String name = places.containsKey(field.getName())
@@ -124,6 +133,54 @@ final class SentFields {
             }
         }
         return false;
+    }
+
+    /** The values with the defaults that Scala, Kotlin or Lombok declare for missing ones. The same array if none is missing. */
+    @Nullable
+    Object[] withDefaults(@Nullable Object[] values) {
+        if (!lacksOne(values) || defaults().isEmpty()) {
+            return values;
+        }
+        @Nullable Object[] completed = values.clone();
+        Map<String, @Nullable Object> byName = new HashMap<>();
+        for (int place = 0; place < values.length; place++) {
+            byName.put(fields.get(place).name(), argument(values, place));
+        }
+        try {
+            for (LibraryModule.Defaults declared : defaults()) {
+                declared.of(byName, missingIn(completed)).forEach((name, value) -> completed[placeOf(name)] = value);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw notCreated(e, values);
+        }
+        return completed;
+    }
+
+    private List<LibraryModule.Defaults> defaults() {
+        List<LibraryModule.Defaults> known = defaults;
+        if (known == null) {
+            known = modules.stream().flatMap(it -> it.defaultsOf(type).stream()).toList();
+            defaults = known;
+        }
+        return known;
+    }
+
+    private Set<String> missingIn(@Nullable Object[] values) {
+        return IntStream.range(0, values.length)
+                .filter(place -> values[place] == ABSENT)
+                .mapToObj(place -> fields.get(place).name())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** For a constructor that has thrown. */
+    ValueRefusal notCreated(ReflectiveOperationException failure, @Nullable Object[] values) {
+        return ValueRefusal.because(
+                failure,
+                "created by the constructor of " + type.getSimpleName()
+                        + (lacksOne(values)
+                                ? " without " + String.join(", ", missingIn(values))
+                                        + ", which the sender's version lacks"
+                                : ""));
     }
 
     /** The value for a constructor's parameter. */

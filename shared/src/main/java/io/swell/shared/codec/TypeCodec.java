@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -217,44 +218,40 @@ public final class TypeCodec {
             }
             Kind kind = in.wire().kind();
             in.descend();
-            Object value = kind == null ? readBare(token, in) : readOfKind(kind, in);
+            Codec codec = kind == null ? codecFor(token, in) : codecFor(kind);
+            Object value;
+            if (codec == null) {
+                value = ChangedTypes.read(Objects.requireNonNull(kind), codecs.classes(), this, in);
+            } else if (token == Token.WRAPPED) {
+                in.wire().next();
+                value = codec.read(in);
+                in.wire().endKind();
+            } else {
+                value = codec.read(in);
+            }
             in.ascend();
             if (!boxed.isInstance(value)) {
                 throw in.mismatch(boxed);
             }
             return value;
-        } catch (IOException | RuntimeException e) {
+        } catch (Exception e) { // code in Scala throws checked exceptions without declaring them
             throw ValueRefusal.because(e, "read");
         }
     }
 
-    private Object readBare(Token token, ValueReader in) throws IOException {
+    private Codec codecFor(Token token, ValueReader in) {
         if (!byToken.isEmpty()) {
             return codecOf(byToken.get(
-                            switch (token) {
-                                case TRUE, FALSE -> 1;
-                                case WHOLE -> 2;
-                                case FRACTION -> 3;
-                                default -> 0;
-                            }))
-                    .read(in);
+                    switch (token) {
+                        case TRUE, FALSE -> 1;
+                        case WHOLE -> 2;
+                        case FRACTION -> 3;
+                        default -> 0;
+                    }));
         } else if (codecs.isCompact() && implied().shape() == Shape.OPAQUE) {
             throw in.mismatch(boxed);
         }
-        return implied().read(in);
-    }
-
-    private @Nullable Object readOfKind(Kind kind, ValueReader in) throws IOException {
-        Codec codec = codecFor(kind);
-        if (codec == null) {
-            return ChangedTypes.read(kind, codecs.classes().named(kind.name()), this, in);
-        } else if (in.wire().token() != Token.WRAPPED) {
-            return codec.read(in);
-        }
-        in.wire().next();
-        Object value = codec.read(in);
-        in.wire().endKind();
-        return value;
+        return implied();
     }
 
     /** Null if this place cannot hold the sender's class. */

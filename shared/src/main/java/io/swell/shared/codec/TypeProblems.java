@@ -45,13 +45,17 @@ final class TypeProblems {
         boolean onlySubtypes = codec instanceof Codec.Refusing && type.isAbstract() && !type.isArrayType();
         if (onlySubtypes && codecs.hasOwnFormBelow(raw)) {
             type.getBindings().getTypeParameters().forEach(it -> visit(codecs.of(it), path + "[]", depth + 1));
-        } else if (!onlySubtypes || (subtypes.isEmpty() && !skipsAbstractTypes)) {
+        } else if (!onlySubtypes || (subtypes.isEmpty() && !skipsAbstractTypes && !hasFoundSubclasses(raw))) {
             visit(codec, path, depth);
         }
         // Others may never be sent in this place, and are refused if they are.
         if (onlySubtypes) {
             subtypes.forEach(subtype -> visit(codecs.of(subtype), path, depth + 1));
         }
+    }
+
+    private boolean hasFoundSubclasses(Class<?> type) {
+        return codecs.isCompact() && !codecs.classes().foundBelow(type).isEmpty();
     }
 
     private void visit(Codec codec, String path, int depth) {

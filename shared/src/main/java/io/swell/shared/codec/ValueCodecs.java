@@ -49,6 +49,10 @@ public final class ValueCodecs implements ValueTypes {
     /** The codecs for version 0.4; null if these are those. */
     private final @Nullable ValueCodecs inCbor;
 
+    /** None for version 0.4, which has its own way for their classes. */
+    private final List<LibraryModule> modules;
+
+    private final List<Class<?>> ofModules = new ArrayList<>();
     private final int mostBytes;
     private final TypeFactory types;
     private final JacksonForms jackson;
@@ -84,8 +88,13 @@ public final class ValueCodecs implements ValueTypes {
         this.inCbor = inCbor;
         this.mostBytes = mostBytes;
         this.types = mapper.getTypeFactory();
-        this.jackson = new JacksonForms(mapper);
+        this.jackson = new JacksonForms(mapper, this::replacesJackson);
+        this.modules = inCbor == null ? List.of() : classes.modules();
         this.classes = classes;
+        for (LibraryModule module : modules) {
+            ofModules.addAll(module.classes());
+            module.conversions().forEach(it -> ofModules.add(it.type()));
+        }
         ownForms().forEach(classes::add);
         if (inCbor == null) {
             BuiltInConversions.register(this);
@@ -94,6 +103,15 @@ public final class ValueCodecs implements ValueTypes {
             conversions.putAll(inCbor.conversions);
         }
         this.builtIn = Set.copyOf(conversions.values());
+        modules.forEach(module -> module.register(this));
+    }
+
+    /** Jackson's own forms for the JDK lose data, so a class of the JDK is converted or refused. */
+    private boolean replacesJackson(Class<?> type, Class<?> deserializer) {
+        return (isCompact()
+                        && KnownClasses.isOfJava(type)
+                        && deserializer.getName().startsWith(ObjectMapper.class.getPackageName()))
+                || modules.stream().anyMatch(it -> it.replacesJackson(type, deserializer));
     }
 
     /** Adds the modules that the class path names. */
@@ -188,12 +206,21 @@ public final class ValueCodecs implements ValueTypes {
                         .map(conversions::get)
                         .filter(it -> !builtIn.contains(it) || OtherCollections.isInternal(type))
                         .reduce((one, other) -> one.type().isAssignableFrom(other.type()) ? other : one))
-                .or(() -> BuiltInConversions.ofMessage(type));
+                .or(() -> BuiltInConversions.ofMessage(type))
+                .or(() -> modules.stream()
+                        .flatMap(it -> it.conversionOf(type).stream())
+                        .findFirst());
     }
 
     /** The classes that Swell writes other than by their fields. */
     private Stream<Class<?>> ownForms() {
-        return Stream.of(Scalars.all().keySet(), CollectionKind.classes(), conversions.keySet(), REFS, SINGLETONS)
+        return Stream.of(
+                        Scalars.all().keySet(),
+                        CollectionKind.classes(),
+                        conversions.keySet(),
+                        ofModules,
+                        REFS,
+                        SINGLETONS)
                 .flatMap(it -> it.stream());
     }
 
@@ -212,7 +239,10 @@ public final class ValueCodecs implements ValueTypes {
         } else if (Enum.class.isAssignableFrom(actual) && actual != Enum.class) {
             return actual.isEnum() ? actual : actual.getSuperclass();
         }
-        Class<?> collection = collectionInPlaceOf(actual, declared);
+        Class<?> collection = modules.stream()
+                .flatMap(it -> it.sentAs(actual).stream())
+                .findFirst()
+                .orElseGet(() -> collectionInPlaceOf(actual, declared));
         if (collection != null && declared.isAssignableFrom(collection)) {
             return collection;
         } else if (actual != declared && isWrittenByJacksonAs(declared, actual)) {
@@ -245,7 +275,7 @@ public final class ValueCodecs implements ValueTypes {
         return OtherCollections.inPlaceOf(actual);
     }
 
-    /** As for {@code Path}, a collection of Scala, or a generated subclass whose builder Jackson knows. */
+    /** As for a generated subclass whose builder Jackson knows. */
     private boolean isWrittenByJacksonAs(Class<?> declared, Class<?> actual) {
         if (hasOwnFormBelow(declared) || classes.subclassesOf(declared).contains(actual)) {
             return false;

@@ -27,7 +27,8 @@ final class ValueReader {
     private static final int MOST_CAPACITY = 1 << 22;
 
     private static final class Numbered {
-        private final Object object;
+        private Object object;
+        private boolean isReferredTo;
 
         /** Among the objects whose fields are being read; {@link #NO_CYCLE} once it is complete. */
         private int depth;
@@ -65,6 +66,8 @@ final class ValueReader {
             return value;
         } catch (RuntimeException e) {
             throw ValueRefusal.because(e, "read");
+        } catch (StackOverflowError e) {
+            throw new ValueRefusal("is nested too deeply for this thread's stack; send a list in place of the chain");
         }
     }
 
@@ -120,6 +123,7 @@ final class ValueReader {
         if (known == null) {
             return null;
         }
+        known.isReferredTo = true;
         cycleStart = Math.min(cycleStart, known.depth);
         referencesInCycles += cycleStart == NO_CYCLE ? 0 : 1;
         return known.object;
@@ -146,9 +150,16 @@ final class ValueReader {
         }
     }
 
-    void end(int number) {
+    /** @param resolved the object itself, or what its {@code readResolve} has returned */
+    void end(int number, Object resolved) {
         if (number >= 0) {
-            Objects.requireNonNull(objects.get(number)).depth = NO_CYCLE;
+            Numbered ended = Objects.requireNonNull(objects.get(number));
+            if (ended.object != resolved && ended.isReferredTo) {
+                throw new ValueRefusal(
+                        "is part of a cycle, and its readResolve replaces it; send an id in place of the reference back");
+            }
+            ended.object = resolved;
+            ended.depth = NO_CYCLE;
         }
         if (cycleStart == depth--) {
             cycleStart = NO_CYCLE;

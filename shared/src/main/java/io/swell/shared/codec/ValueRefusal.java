@@ -31,12 +31,12 @@ public final class ValueRefusal extends RuntimeException {
         super(predicate, cause, false, false);
     }
 
-    static ValueRefusal of(Class<?> type, String why) {
+    public static ValueRefusal of(Class<?> type, String why) {
         return new ValueRefusal("is a " + type.getTypeName() + ", which cannot be sent: " + why);
     }
 
     /** For a failure of Jackson or of the application's code, such as a constructor. */
-    static ValueRefusal because(Exception failure, String doing) {
+    public static ValueRefusal because(Exception failure, String doing) {
         if (failure instanceof ValueRefusal refusal) {
             return refusal;
         } else if (failure instanceof ValueOutput.Full) {

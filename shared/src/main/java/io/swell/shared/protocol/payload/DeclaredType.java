@@ -53,15 +53,17 @@ public final class DeclaredType {
     }
 
     Encoded encode(@Nullable Object value, Receiver receiver) throws NotSerializableException {
-        if (value != null && isBound(value)) {
+        if (value != null && isBound(value, receiver)) {
             return format.encode(value, receiver);
         }
         return asDeclared(format.attempt("write", name, () -> receiver.bytesOf(value, codec)));
     }
 
-    private boolean isBound(Object value) {
+    private boolean isBound(Object value, Receiver receiver) {
         Class<?> actual = value.getClass();
-        return !actual.getName().startsWith("java.") && !actual.isArray() && format.isBound(actual);
+        return !actual.getName().startsWith("java.")
+                && !actual.isArray()
+                && format.serializerOf(value, receiver).isPresent();
     }
 
     @Nullable

@@ -34,6 +34,7 @@ import io.swell.shared.codec.KnownClasses;
 import io.swell.shared.codec.TypeCodec;
 import io.swell.shared.codec.ValueCodecs;
 import io.swell.shared.codec.ValueRefusal;
+import io.swell.shared.codec.modules.LibraryModules;
 import io.swell.shared.codec.wire.ValueOutput;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
@@ -60,6 +61,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import scala.Some;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -110,7 +112,7 @@ public final class PayloadFormat implements Extension {
 
     private final ExtendedActorSystem system;
     private final Serialization serialization;
-    private final KnownClasses known = new KnownClasses(TypeFactory.defaultInstance());
+    private final KnownClasses known = new KnownClasses(TypeFactory.defaultInstance(), LibraryModules.present());
     private final PayloadClasses classes = new PayloadClasses(known);
     private final ValueCodecs codecs;
     private final TypeCodec ofObject;
@@ -255,7 +257,7 @@ public final class PayloadFormat implements Extension {
                 typed.encode(receiver);
             }
         }
-        Optional<Serializer> serializer = serializerOf(value);
+        Optional<Serializer> serializer = serializerOf(value, receiver);
         return attempt("write", name(value), () -> {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
@@ -307,11 +309,15 @@ public final class PayloadFormat implements Extension {
         });
     }
 
-    /** Akka's serializer for an {@code Optional} needs one for the content too, and that for texts changes what UTF-8 cannot hold. */
-    private Optional<Serializer> serializerOf(Object value) {
-        if (value instanceof Optional<?> some
-                && some.isPresent()
-                && serializerOf(some.get()).isEmpty()) {
+    /**
+     * Akka's serializer for an option needs one for the content too, so it is used only for a bound content outside the JDK, or for
+     * version 0.4. That for texts changes what UTF-8 cannot hold.
+     */
+    Optional<Serializer> serializerOf(Object value, Receiver receiver) {
+        if ((value instanceof Some<?> some && !isLeftToAkka(some.value(), receiver))
+                || (value instanceof Optional<?> optional
+                        && optional.isPresent()
+                        && !isLeftToAkka(optional.get(), receiver))) {
             return Optional.empty();
         } else if (value instanceof String string && !ValueOutput.isUnicode(string)) {
             return Optional.empty();
@@ -319,8 +325,14 @@ public final class PayloadFormat implements Extension {
         return isBound(value.getClass()) ? bound.computeIfAbsent(value.getClass(), this::boundTo) : Optional.empty();
     }
 
+    private boolean isLeftToAkka(@Nullable Object content, Receiver receiver) {
+        return content != null
+                && serializerOf(content, receiver).isPresent()
+                && (receiver == Receiver.PREVIOUS || !KnownClasses.isOfJava(content.getClass()));
+    }
+
     /** Whether a serializer of Akka writes this class. A conversion takes precedence over a binding. */
-    boolean isBound(Class<?> type) {
+    private boolean isBound(Class<?> type) {
         return bound.computeIfAbsent(type, this::boundTo).isPresent()
                 && (!KnownClasses.isOfApplication(type) || !codecs.converts(type));
     }
