@@ -67,6 +67,16 @@
       <groupId>io.swell</groupId>
       <artifactId>swell-test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.esotericsoftware</groupId>
+      <artifactId>kryo</artifactId>
+      <version>5.7.1</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.fory</groupId>
+      <artifactId>fory-core</artifactId>
+      <version>1.6.0</version>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -17,6 +17,7 @@ import io.swell.bench.reports.Reaction;
 import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.KeyedCalls;
 import io.swell.bench.services.ServiceStreams;
+import io.swell.bench.services.ValueFormats;
 import io.swell.bench.slots.KindsOfCode;
 import io.swell.bench.slots.RealSlots;
 import java.io.IOException;
@@ -102,6 +103,7 @@ public final class BenchMain {
         benches.put("reaction", new Reaction());
         benches.put("fleet", new Fleet());
         benches.put("calls", new Calls());
+        benches.put("values", new ValueFormats());
         benches.put("batches", new Batches());
         benches.put("streams", new ServiceStreams());
         benches.put("http", new HttpCalls());
