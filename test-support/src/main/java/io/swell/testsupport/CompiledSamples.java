@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Classes that Kotlin's compiler or Lombok has generated, for tests with the classes that applications have. Their sources are in
+ * Classes that Kotlin, Scala or Lombok has generated, for tests with the classes that applications have. Their sources are in
  * {@code src/test/samples/NAME}, outside the build, whose strict checks do not apply to them. They may use the tests' class path.
  *
  * <p>The module needs the test dependencies {@code kotlin-compiler-embeddable} for {@code .kt} files and {@code lombok} for {@code
@@ -30,14 +30,20 @@ import java.util.stream.Stream;
  */
 public record CompiledSamples(Path folder, ClassLoader loader) {
 
+    private static final String SCALA_3 = "dotty.tools.dotc.Main";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Map<String, CompiledSamples> LOADED = new ConcurrentHashMap<>();
 
     /** Compiles {@code src/test/samples/NAME} of the module whose tests run. Its Java files may use its Kotlin classes. */
     public static CompiledSamples of(String name) {
-        return LOADED.computeIfAbsent(name, it -> {
+        return of(name, 2);
+    }
+
+    /** The same with {@code scala-compiler} or {@code scala3-compiler_3}. Scala 2 leaves out the files that end in {@code 3.scala}. */
+    public static CompiledSamples of(String name, int scalaVersion) {
+        return LOADED.computeIfAbsent(name + scalaVersion, it -> {
             try {
-                Path folder = compiled(it);
+                Path folder = compiled(name, scalaVersion);
                 URL[] urls = {folder.toUri().toURL()};
                 return new CompiledSamples(folder, new URLClassLoader(urls, CompiledSamples.class.getClassLoader()));
             } catch (IOException e) {
@@ -69,18 +75,19 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         return ForkedJvmCommand.testsClassPath() + File.pathSeparator + folder;
     }
 
-    private static Path compiled(String name) throws IOException {
+    private static Path compiled(String name, int scalaVersion) throws IOException {
         List<String> sources;
         try (Stream<Path> files = Files.walk(Path.of("src/test/samples", name))) {
             sources = files.filter(Files::isRegularFile)
                     .map(Path::toString)
+                    .filter(it -> scalaVersion == 3 || !it.endsWith("3.scala"))
                     .sorted()
                     .toList();
         }
         List<String> kotlin = sources.stream().filter(it -> it.endsWith(".kt")).toList();
         List<String> java = sources.stream().filter(it -> it.endsWith(".java")).toList();
-        Path folder =
-                Path.of("target/samples", name + "-" + fingerprint(sources)).toAbsolutePath();
+        Path folder = Path.of("target/samples", name + "-" + scalaVersion + "-" + fingerprint(sources))
+                .toAbsolutePath();
         if (Files.exists(folder)) {
             return folder;
         }
@@ -88,6 +95,11 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         if (!kotlin.isEmpty()) {
             List<String> options = List.of("-no-stdlib", "-no-reflect", "-java-parameters", "-jvm-target", "17");
             run("org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", options, draft, kotlin);
+        }
+        List<String> scala =
+                sources.stream().filter(it -> it.endsWith(".scala")).toList();
+        if (!scala.isEmpty()) {
+            run(scalaVersion == 3 ? SCALA_3 : "scala.tools.nsc.Main", List.of("-nowarn"), draft, scala);
         }
         if (!java.isEmpty()) {
             List<String> options = List.of("--release", "17", "-parameters", "-processorpath", jarsWith("lombok"));
@@ -101,7 +113,7 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
     }
 
     private static UUID fingerprint(List<String> sources) throws IOException {
-        StringBuilder all = new StringBuilder(jarsWith("kotlin-compiler") + jarsWith("lombok"));
+        StringBuilder all = new StringBuilder(jarsWith("kotlin-compiler") + jarsWith("lombok") + jarsWith("scala"));
         for (String source : sources) {
             all.append(source).append(Files.readString(Path.of(source)));
         }
@@ -121,8 +133,12 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of("-classpath", classPath, "-d", output.toString()));
         arguments.addAll(sources);
-        try (ForkedJvm jvm =
-                new ForkedJvmCommand(compiler, arguments).jvmFlags("-Xmx768m").start("compiler")) {
+        // The two compilers for Scala have different versions of the same classes of ASM.
+        String ownPath = compiler.equals(SCALA_3) ? jarsWith("scala-asm") + File.pathSeparator + classPath : classPath;
+        try (ForkedJvm jvm = new ForkedJvmCommand(compiler, arguments)
+                .classPath(ownPath)
+                .jvmFlags("-Xmx768m")
+                .start("compiler")) {
             assertThat(jvm.awaitExit(PATIENCE)).as(jvm::tail).isZero();
         }
     }

@@ -35,6 +35,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,8 +53,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SimpleTimeZone;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -62,6 +65,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import scala.Tuple2;
+import scala.jdk.javaapi.CollectionConverters;
 
 /** A value arrives whole, or is refused with its field and a cure. One actor system writes and another reads. */
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "JdkObsolete"}) // fields are read by reflection
@@ -241,6 +246,9 @@ class WholeValuesTest {
     }
 
     private static final class Drawing {
+        private static final String[] ZONES = TimeZone.getAvailableIDs();
+        private static final Locale[] LOCALES = Locale.getAvailableLocales();
+
         private final Random random;
         private final List<Payment> earlier = new ArrayList<>();
         private final List<Payment> open = new ArrayList<>();
@@ -288,6 +296,9 @@ class WholeValuesTest {
 
         @Nullable
         Object any(int depth) {
+            if (random.nextInt(8) == 0) {
+                return depth <= 0 || random.nextBoolean() ? ofJdk() : ofScala(depth);
+            }
             Supplier<@Nullable Object> part = () -> any(depth - 1);
             return switch (random.nextInt(depth <= 0 ? 10 : 20)) {
                 case 0 -> null;
@@ -317,6 +328,39 @@ class WholeValuesTest {
                 case 18 -> payment(depth - 1);
                 default -> order(depth - 1);
             };
+        }
+
+        Object ofJdk() {
+            TimeZone zone = random.nextBoolean()
+                    ? TimeZone.getTimeZone(ZONES[random.nextInt(ZONES.length)])
+                    : new SimpleTimeZone(random.nextInt(12) * 1_800_000, text());
+            Locale locale = LOCALES[random.nextInt(LOCALES.length)];
+            Calendar calendar = Calendar.getInstance(zone, locale);
+            calendar.setTimeInMillis(random.nextInt() * 1_001L);
+            calendar.setLenient(random.nextBoolean());
+            Path path = Path.of(random.nextBoolean() ? "/" : "..", String.valueOf(random.nextInt()));
+            return List.of(zone, locale, calendar, path, path.toFile()).get(random.nextInt(5));
+        }
+
+        /** Most are created from their parts, as records are. */
+        Object ofScala(int depth) {
+            records++;
+            Supplier<@Nullable Object> part = () -> any(depth - 1);
+            Object value =
+                    switch (random.nextInt(7)) {
+                        case 0 -> scala.Option.apply(part.get());
+                        case 1 -> new scala.util.Left<>(part.get());
+                        case 2 -> new Tuple2<>(random.nextLong(), part.get());
+                        case 3 -> CollectionConverters.asScala(some(part)).toList();
+                        case 4 -> CollectionConverters.asScala(some(part)).toVector();
+                        case 5 -> scala.collection.immutable.Map$.MODULE$.from(CollectionConverters.asScala(map(part)));
+                        default ->
+                            scala.collection.immutable.TreeSet$.MODULE$.from(
+                                    CollectionConverters.asScala(some(this::text)),
+                                    scala.math.Ordering.String$.MODULE$.reverse());
+                    };
+            records--;
+            return value;
         }
 
         Map<Long, @Nullable Object> map(Supplier<@Nullable Object> part) {
@@ -393,6 +437,10 @@ class WholeValuesTest {
         } else if (value instanceof Map<?, ?> map) {
             parts.addAll(map.keySet());
             parts.addAll(map.values());
+        } else if (value instanceof scala.collection.Iterable<?> all) {
+            parts.addAll(CollectionConverters.asJavaCollection(all));
+        } else if (value instanceof scala.Product product) {
+            CollectionConverters.asJava(product.productIterator()).forEachRemaining(parts::add);
         } else if (value instanceof Object[] all) {
             parts.addAll(Arrays.asList(all));
         }
@@ -506,10 +554,27 @@ class WholeValuesTest {
         Newer sent = new Newer();
         sent.added.cents = 5;
 
-        Object arrived = READER.codecs()
-                .of(Older.class)
-                .fromBytes(WRITER.codecs().of(Newer.class).toBytes(sent, false));
+        TypeCodec compact = WRITER.codecs().of(Newer.class);
+        for (TypeCodec writer : List.of(compact, compact.inCbor())) {
+            assertThat(READER.codecs().of(Older.class).fromBytes(writer.toBytes(sent, false)))
+                    .extracting("kept.cents")
+                    .isEqualTo(5);
+        }
+    }
 
-        assertThat(arrived).extracting("kept.cents").isEqualTo(5);
+    @Test
+    void aLongChainArrivesAndAnEndlessOneIsRefused() throws Exception {
+        Payment chain = new Payment();
+        for (int length = 1; length < 2_000; length++) {
+            Payment longer = new Payment();
+            longer.more = chain;
+            chain = longer;
+            if (length == 490) {
+                requireSame(chain, travel(chain), "", new IdentityHashMap<>());
+            }
+        }
+        Payment tooLong = chain;
+
+        assertThatThrownBy(() -> travel(tooLong)).hasMessageContaining("is nested more than 998 levels deep");
     }
 }

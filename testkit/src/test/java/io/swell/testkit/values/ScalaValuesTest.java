@@ -1,0 +1,77 @@
+package io.swell.testkit.values;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.swell.testsupport.CompiledSamples;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With classes from the compilers of Scala 2.13 and 3. */
+class ScalaValuesTest {
+
+    record Ticket(String title) {}
+
+    private final TwoSystems systems = new TwoSystems();
+
+    /** Each test has its own, since both compilers give their classes the same names. */
+    @AfterEach
+    void stop() {
+        systems.stop();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void valuesArriveWithTheirClassesAndOrder(int version) throws Exception {
+        assertWhole(Sample.ofScala("Whole", version));
+    }
+
+    @Test
+    void enumsOfScala3Arrive() throws Exception {
+        assertWhole(Sample.ofScala("Enums", 3));
+    }
+
+    private void assertWhole(List<Sample> samples) {
+        assertThat(samples).allSatisfy(it -> assertThat(systems.send(it))
+                .isEqualTo(it.value())
+                .hasSameClassAs(it.value())
+                .hasToString(it.value().toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void viewsKeepTheirOrder(int version) throws Exception {
+        assertThat(Sample.ofScala("Views", version))
+                .allSatisfy(it -> assertThat(((scala.collection.Iterable<?>) systems.send(it)).mkString(","))
+                        .isEqualTo(((scala.collection.Iterable<?>) it.value()).mkString(",")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void collectionsWithFunctionsAreRefused(int version) throws Exception {
+        assertThat(Sample.ofScala("Refused", version)).allSatisfy(it -> assertThatThrownBy(() -> systems.send(it))
+                .hasMessageStartingWith(it.name())
+                .hasMessageContaining("cannot be sent"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aChangedTypeArgumentIsRefused(int version) throws Exception {
+        Iterator<Sample> others = Sample.ofScala("Instants", version).iterator();
+        assertThat(Sample.ofScala("LocalTimes", version)).allSatisfy(it -> assertThatThrownBy(
+                        () -> systems.send(it, others.next().type()))
+                .hasMessageContainingAll("box.field", "does not fit"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void missingFieldsGetTheirDefaultsOrAreEmpty(int version) throws Exception {
+        assertThat(systems.sendAs(
+                        new Ticket("leak"), CompiledSamples.of("scala", version).load("samples.Ticket")))
+                .hasToString("LEAK None List() TreeMap() 3");
+    }
+}
