@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.RequestFailure;
+import io.swell.service.running.MethodFormat;
 import io.swell.testsupport.CompiledSamples;
 import io.swell.testsupport.ForkedJvm;
 import java.io.IOException;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** A test with one node sees what callers in another process see, and production reports the difference. */
@@ -312,6 +318,28 @@ class SameAnswersTest {
 
             awaitFinding(kit, "Shop.pages: result is sorted by a lambda");
         }
+    }
+
+    @Test
+    void aWarningNamesBothClassesOnceIfACatchWouldBeSkipped() {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(MethodFormat.class);
+        logger.setLevel(Level.WARN);
+        logger.addAppender(log);
+        try (SwellTestKit kit = asInProduction()) {
+            Shop shop = kit.client("shop", Shop.class);
+            List.of(0, 0, 2, 3)
+                    .forEach(kind -> assertThatThrownBy(() -> shop.fail(kind)).isNotInstanceOf(RequestFailure.class));
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .singleElement()
+                .asString()
+                .contains(
+                        "throws clause", "thrown=" + Expired.class.getName(), "arrivesAs=" + Declined.class.getName());
     }
 
     private static SwellTestKit asInProduction() {

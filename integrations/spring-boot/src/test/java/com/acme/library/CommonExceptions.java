@@ -2,6 +2,7 @@ package com.acme.library;
 
 import jakarta.persistence.EntityNotFoundException;
 import jakarta.persistence.OptimisticLockException;
+import java.nio.file.ProviderNotFoundException;
 import java.sql.SQLException;
 import java.util.List;
 import org.springframework.dao.CannotAcquireLockException;
@@ -40,7 +41,18 @@ public final class CommonExceptions {
                 new OptimisticLockException("stale", null, stale),
                 new UnexpectedRollbackException("rolled back"),
                 new TransactionSystemException("no commit", cause),
+                new ProviderNotFoundException("only a catch names it"),
                 new BadCredentialsException("wrong password"),
                 new AuthorizationDeniedException("denied"));
+    }
+
+    /** This catch alone makes its class known to the application. */
+    public static boolean lacksProvider(Runnable call) {
+        try {
+            call.run();
+            return false;
+        } catch (ProviderNotFoundException e) {
+            return true;
+        }
     }
 }

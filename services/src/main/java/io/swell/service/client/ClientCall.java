@@ -128,7 +128,9 @@ record ClientCall(
     private @Nullable Object result(@Nullable Object response, @Nullable Throwable failure) throws Throwable {
         if (failure != null) {
             throw failure instanceof RequestFailure && failure.getCause() instanceof Thrown.StandIn cause
-                    ? method.declaredFailure(cause.thrown()).orElse(failure)
+                    ? method.inPlaceOf(
+                            cause.thrown(),
+                            method.declaredFailure(cause.thrown()).orElse(failure))
                     : failure;
         }
         Optional<Throwable> declared;
@@ -143,7 +145,8 @@ record ClientCall(
         } catch (NotSerializableException e) {
             throw unreadable(Failures.message(e));
         }
-        throw declared.orElseGet(() -> undeclared(((ServiceCall.Threw) response).thrown()));
+        Thrown thrown = ((ServiceCall.Threw) response).thrown();
+        throw method.inPlaceOf(thrown, declared.orElseGet(() -> undeclared(thrown)));
     }
 
     private RequestFailure unreadable(String why) {

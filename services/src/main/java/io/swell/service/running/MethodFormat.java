@@ -4,6 +4,7 @@ import io.swell.service.ExceptionPolicy;
 import io.swell.service.Key;
 import io.swell.service.ServiceMethod;
 import io.swell.shared.input.Failures;
+import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.payload.Payload;
@@ -14,17 +15,28 @@ import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
 public final class MethodFormat {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MethodFormat.class);
+
+    /** For each method; the names come from other processes. */
+    private static final int MOST_WARNINGS = 32;
+
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
     private final ServiceMethod method;
@@ -44,13 +56,17 @@ public final class MethodFormat {
         method.method().trySetAccessible(); // the interface need not be public
     }
 
-    static List<String> problemsOf(ServiceMethod method, PayloadFormat format) {
+    static List<String> problemsOf(ServiceMethod method, List<ExceptionPolicy> policies, PayloadFormat format) {
         List<String> problems = new ArrayList<>();
         method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
         problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
         // Users cannot change the exception of a library, so it arrives without the fields that cannot be sent.
         method.exceptions().stream()
                 .filter(method.exceptionRules()::isOwn)
+                // A policy that knows an abstract class supplies its subclasses.
+                .filter(type -> !Modifier.isAbstract(type.getModifiers())
+                        || policies.stream()
+                                .allMatch(it -> it.rethrown(type.getName()).isEmpty()))
                 .forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
         if (Arrays.stream(method.method().getParameters())
                         .filter(it -> it.isAnnotationPresent(Key.class))
@@ -172,6 +188,20 @@ public final class MethodFormat {
         } catch (NotSerializableException e) {
             return Optional.empty(); // the RequestFailure has its message and stack trace
         }
+    }
+
+    /** Returns the exception that the client throws. Warns once if the method has thrown another class, since that skips a {@code catch}. */
+    public Throwable inPlaceOf(Thrown original, Throwable arriving) {
+        String thrown = original.classes().get(0);
+        if (!thrown.equals(arriving.getClass().getName()) && warned.size() < MOST_WARNINGS && warned.add(thrown)) {
+            LOG.warn(
+                    "An exception reaches its caller as another class, so a catch of its own class is skipped; add it to the"
+                            + " method's throws clause, or if it is there, convert it in a ValueModule. method={} thrown={} arrivesAs={}",
+                    method,
+                    LogText.oneLine(thrown),
+                    arriving.getClass().getName());
+        }
+        return arriving;
     }
 
     public @Nullable Object result(ServiceCall.Returned returned) throws NotSerializableException {

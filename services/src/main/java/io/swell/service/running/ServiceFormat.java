@@ -35,10 +35,11 @@ public final class ServiceFormat {
     /** Throws an {@link IllegalArgumentException} that names everything that keeps these interfaces from being services. */
     public static void requireServices(Collection<? extends Class<?>> services, ActorSystem<?> system) {
         PayloadFormat format = PayloadFormat.get(system);
+        List<ExceptionPolicy> policies = Interceptors.get(system).of(ExceptionPolicy.class);
         List<String> refusals = new ArrayList<>();
         for (Class<?> service : new LinkedHashSet<>(services)) {
             List<String> problems =
-                    ServiceDescription.problemsOf(service, method -> MethodFormat.problemsOf(method, format));
+                    ServiceDescription.problemsOf(service, method -> MethodFormat.problemsOf(method, policies, format));
             if (!problems.isEmpty()) {
                 refusals.add(service.getName() + " cannot be a service:\n  " + String.join("\n  ", problems));
             }

@@ -14,8 +14,14 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.Label;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -30,8 +36,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the exception classes that a client may throw without a declaration: those in the application's packages, those that its
- * {@code @ExceptionHandler} methods name, and the common ones of Java and Spring. The set depends only on the application's code, so
- * no class is loaded because a message names it.
+ * {@code catch} blocks and {@code @ExceptionHandler} methods name, and the common ones of Java and Spring. The set depends only on the
+ * application's code, so no class is loaded because a message names it.
  */
 final class KnownExceptions {
 
@@ -91,22 +97,26 @@ final class KnownExceptions {
         KnownExceptions search = new KnownExceptions(beans);
         OF_JAVA.forEach(search::add);
         search.add("org.springframework.web.ErrorResponseException");
-        LIBRARY_PACKAGES.forEach(name -> search.scan(name, "*Exception.class"));
+        LIBRARY_PACKAGES.forEach(name -> search.scan(name, false));
         Set<String> packages =
                 new TreeSet<>(AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of());
         own.forEach(type -> packages.add(type.getPackageName()));
         packages.stream()
                 .filter(name -> !name.matches("|java\\..*|io\\.swell\\.(worker|replica)"))
                 .filter(name -> packages.stream().noneMatch(outer -> name.startsWith(outer + ".")))
-                .forEach(name -> search.scan(name, "*.class"));
+                .forEach(name -> search.scan(name, true));
         search.addHandled();
         return Map.copyOf(search.found);
     }
 
-    private void scan(String packageName, String files) {
+    private void scan(String packageName, boolean isOfApplication) {
+        String files = isOfApplication ? "*.class" : "*Exception.class";
         try {
             for (Resource file : resources.getResources(
                     "classpath*:" + ClassUtils.convertClassNameToResourcePath(packageName) + "/**/" + files)) {
+                if (isOfApplication) {
+                    addCaught(file);
+                }
                 MetadataReader reader = readers.getMetadataReader(file);
                 String parent = reader.getClassMetadata().getSuperClassName();
                 if (parent != null && !parent.matches("java\\.lang\\.(Object|Record|Enum)")) {
@@ -119,6 +129,26 @@ final class KnownExceptions {
                     packageName,
                     e);
         }
+    }
+
+    private void addCaught(Resource classFile) throws IOException {
+        MethodVisitor catches = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+            @Override
+            public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
+                if (type != null) { // null for finally
+                    add(ClassUtils.convertResourcePathToClassName(type));
+                }
+            }
+        };
+        ClassVisitor methods = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+            @Override
+            public MethodVisitor visitMethod(
+                    int access, String name, String descriptor, String signature, String[] exceptions) {
+                return catches;
+            }
+        };
+        new ClassReader(classFile.getContentAsByteArray())
+                .accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     }
 
     private void addHandled() {
