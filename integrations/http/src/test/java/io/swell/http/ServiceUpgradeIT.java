@@ -23,15 +23,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import scala.jdk.javaapi.CollectionConverters;
 
 /** The node of a service is replaced by one of the present version, while nodes of both versions call it from Java and over HTTP. */
 class ServiceUpgradeIT {
@@ -69,6 +73,9 @@ class ServiceUpgradeIT {
         }
     }
 
+    public record Foreign(
+            scala.Option<Order> order, scala.collection.immutable.Seq<String> tags, Path path, TimeZone zone) {}
+
     public interface Shop {
         Receipt buy(Order order) throws SoldOut;
 
@@ -86,6 +93,15 @@ class ServiceUpgradeIT {
         Source<Receipt, NotUsed> receipts(Order order);
 
         String tenant();
+
+        /** Version 0.4 leaves these to Jackson. */
+        default Foreign foreign(Foreign values) {
+            return values;
+        }
+
+        default void query() throws SQLException {
+            throw new SQLException("offline", "08001");
+        }
 
         default List<Payment> payments() {
             Refund refund = new Refund();
@@ -149,14 +165,31 @@ class ServiceUpgradeIT {
 
         private static String sendValues(Shop shop, Swell swell) throws Exception {
             Order order = new Order("tea", List.of(), Optional.empty(), BigDecimal.ONE);
+            Foreign foreign = new Foreign(
+                    scala.Option.apply(order),
+                    CollectionConverters.asScala(List.of("a")).toList(),
+                    Path.of("/a"),
+                    TimeZone.getTimeZone("Europe/Oslo"));
+            String state = "";
+            try {
+                shop.query();
+            } catch (SQLException e) {
+                state = e.getSQLState();
+            }
             List<String> streamed = shop.receipts(order)
                     .map(receipt -> "same order " + receipt.order().equals(order))
                     .recover(Exception.class, () -> "failed")
                     .runWith(Sink.seq(), swell.system())
                     .toCompletableFuture()
                     .get(LONG.toSeconds(), TimeUnit.SECONDS);
-            return "stream %s, tenant %s, %s, differences %s"
-                    .formatted(streamed, shop.tenant(), shop.payments().get(0), EchoedValues.differences(swell));
+            return "stream %s, tenant %s, %s, state %s, same foreign %s, differences %s"
+                    .formatted(
+                            streamed,
+                            shop.tenant(),
+                            shop.payments().get(0),
+                            state,
+                            shop.foreign(foreign).equals(foreign),
+                            EchoedValues.differences(swell));
         }
 
         private static String call(Shop shop, Swell swell) throws Exception {
@@ -231,7 +264,7 @@ class ServiceUpgradeIT {
         caller.send("values");
         assertThat(caller.output().awaitFrom(from, "its values", LONG, line -> line.startsWith("java: ")))
                 .isEqualTo(
-                        "java: stream [same order true, failed], tenant acme, refund of 5 for broken, differences []");
+                        "java: stream [same order true, failed], tenant acme, refund of 5 for broken, state 08001, same foreign true, differences []");
     }
 
     /** Returns the name of the node that answered the call from Java. */

@@ -35,10 +35,14 @@ class ScalaValuesTest {
         assertWhole(Sample.ofScala("Enums", 3));
     }
 
+    private static Class<?> unspecialized(Class<?> type) {
+        return type.getName().endsWith("$sp") ? type.getSuperclass() : type;
+    }
+
     private void assertWhole(List<Sample> samples) {
         assertThat(samples).allSatisfy(it -> assertThat(systems.send(it))
                 .isEqualTo(it.value())
-                .hasSameClassAs(it.value())
+                .isInstanceOf(unspecialized(it.value().getClass()))
                 .hasToString(it.value().toString()));
     }
 
