@@ -12,6 +12,7 @@ import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -66,8 +67,9 @@ class PayloadsBetweenNodesTest {
 
     @BeforeAll
     static void start() {
-        workers = node("akka.cluster.roles = [controller, replica]");
-        callers = node("akka.cluster.roles = [handle], akka.cluster.seed-nodes = [\"" + workers.address() + "\"]");
+        workers = node("akka.cluster.roles = [controller, replica], swell.values.max-size = 65MiB");
+        callers = node("akka.cluster.roles = [handle], swell.values.max-size = 70MiB, akka.cluster.seed-nodes = [\""
+                + workers.address() + "\"]");
     }
 
     @AfterAll
@@ -97,16 +99,21 @@ class PayloadsBetweenNodesTest {
     }
 
     @Test
-    void messagesOfEightMebibytesArriveAndLargerOnesFailWithTheLimit() throws Exception {
-        for (int size : new int[] {300 << 10, 5 << 20, 8 << 20}) {
+    void largeMessagesArriveAndLargerOnesFailWithTheLimit() throws Exception {
+        for (int size : new int[] {300 << 10, 5 << 20, 8 << 20, 64 << 20}) {
             String text = "x".repeat(size);
             assertThat(call("echo", text, String.class, String.class)).isEqualTo(text);
         }
-        assertThatThrownBy(() -> call("echo", "x".repeat(50 << 20), String.class, String.class))
+        assertThatThrownBy(() -> call("echo", "x".repeat(71 << 20), String.class, String.class))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(RequestFailure.class)
-                .hasMessageContaining("the request takes 52428800 bytes, more than the 8392704")
-                .hasMessageContaining("maximum-large-frame-size");
+                .hasMessageContaining("the request takes 74448896 bytes, more than the 73400320")
+                .hasMessageContaining("swell.values.max-size");
+        assertThatThrownBy(() -> call("echo", "x".repeat(66 << 20), String.class, String.class))
+                .hasMessageContaining("more than the 68157440 of the receiver's swell.values.max-size");
+        assertThatThrownBy(
+                        () -> call("echo", Collections.nCopies(100_000, new byte[1 << 20]), Object.class, Object.class))
+                .hasMessageContaining("[69] makes the value take more than 73400320 bytes");
     }
 }

@@ -18,12 +18,13 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.transport.PayloadChannel;
-import io.swell.shared.transport.Unsent;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
@@ -66,7 +67,7 @@ final class ReplicaMessages implements ReplicaSender {
             } else {
                 payload = payload.encode(serialization, WireFormat.of(replica));
                 bytes = payload.encodedSize() + call.context().bytes();
-                Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
+                Optional<String> tooLarge = channel.whyTooLarge("request", bytes, WireFormat.of(replica));
                 if (tooLarge.isPresent()) {
                     HandleLog.unsendable(id, tooLarge.get());
                     return Optional.of(
@@ -79,7 +80,7 @@ final class ReplicaMessages implements ReplicaSender {
             }
             Payload content = payload;
             long requestId = attempt.id();
-            Unsent unsent = channel.send(
+            BooleanSupplier withdraw = channel.send(
                     bytes,
                     () -> new Execute(
                             requestId,
@@ -91,14 +92,17 @@ final class ReplicaMessages implements ReplicaSender {
                             call.context(),
                             attempt.isRepeat() ? call.chain().again() : call.chain()),
                     replica);
-            if (unsent != null) {
-                attempt.waitsToBeSent(unsent::withdraw);
+            if (withdraw != null) {
+                attempt.waitsToBeSent(withdraw);
             }
             return Optional.empty();
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
             String why = message(e);
             HandleLog.unsendable(id, why);
-            return Optional.of(new HandlerFailed(id.deployment(), HandlerFailed.REQUEST_UNSENDABLE, why));
+            return Optional.of(new HandlerFailed(
+                    id.deployment(),
+                    e instanceof ValueTooLarge ? HandlerFailed.REQUEST_TOO_LARGE : HandlerFailed.REQUEST_UNSENDABLE,
+                    why));
         }
     }
 

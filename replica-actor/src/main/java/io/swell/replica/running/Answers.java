@@ -22,6 +22,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
+import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
@@ -84,6 +85,8 @@ public final class Answers {
             } else {
                 return complete(execute, response, inLine, streaming);
             }
+        } catch (ValueTooLarge e) {
+            return undeliverable(execute, HandlerFailed.RESPONSE_TOO_LARGE, e, inLine);
         } catch (Throwable e) { // from the response's serializer
             return undeliverable(execute, HandlerFailed.RESPONSE_UNSENDABLE, e, inLine);
         }
@@ -96,7 +99,8 @@ public final class Answers {
             payload = format.local(response);
         } else {
             payload = payload.encode(serialization, execute.request().senderFormat());
-            Optional<String> tooLarge = channel.whyTooLarge("response", payload);
+            Optional<String> tooLarge = channel.whyTooLarge(
+                    "response", payload.encodedSize(), execute.request().senderFormat());
             if (tooLarge.isPresent()) {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), inLine);
             }

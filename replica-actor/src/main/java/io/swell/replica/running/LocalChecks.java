@@ -5,6 +5,7 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
@@ -145,7 +146,8 @@ final class LocalChecks {
             if (!values.isEmpty()) {
                 channel.whyTooLarge(
                                 "message with " + values.get(0).name(),
-                                values.stream().mapToInt(CheckedValue::bytes).sum())
+                                values.stream().mapToInt(CheckedValue::bytes).sum(),
+                                WireFormat.COMPACT)
                         .ifPresent(why -> report(schedule, why));
             }
             return values;

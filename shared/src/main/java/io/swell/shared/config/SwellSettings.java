@@ -144,7 +144,17 @@ public record SwellSettings(
             swell.duration("longest-job"); // deployments have it as their default
             ConfigSection values = swell.section("values");
             boolean copiesLocal = values.read("copy-local", ValueType.TRUTH);
-            values.build(() -> copiesLocal);
+            long maxSize = values.read("max-size", ValueType.MEMORY_SIZE).longValue();
+            values.build(() -> {
+                new Require()
+                        .that(
+                                maxSize >= (8 << 20) && maxSize <= (1 << 30),
+                                "max-size",
+                                "must be from 8MiB to 1GiB",
+                                maxSize)
+                        .orThrow();
+                return copiesLocal;
+            });
             List<DeploymentConfig> deployments = readDeployments();
             List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
             List<NodePoolConfig> pools = NodePoolConfig.readAll(swell, problems);

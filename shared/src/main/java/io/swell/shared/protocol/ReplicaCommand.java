@@ -94,6 +94,27 @@ public sealed interface ReplicaCommand {
         public CallChain chain() {
             return new CallChain(callers, cycle, repeated, priority);
         }
+
+        public Execute with(Payload other) {
+            return new Execute(
+                    requestId,
+                    other,
+                    remaining,
+                    replyTo,
+                    waitedMicros,
+                    nextWaitedMicros,
+                    callId,
+                    traceparent,
+                    tracestate,
+                    method,
+                    callers,
+                    cycle,
+                    repeated,
+                    priority,
+                    baggage,
+                    callerName,
+                    callerHeaders);
+        }
     }
 
     /**

@@ -5,31 +5,37 @@ import akka.actor.Address;
 import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.LargeMessage;
+import io.swell.shared.protocol.LargeMessage.Offer;
+import io.swell.shared.protocol.LargeMessage.Piece;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.WireFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * waits.
  *
  * <p>Large messages go to a special actor of each process, for which Artery has a separate connection, so that they do not
- * delay other messages. Messages that are too large even for that are refused with a reason: Artery would drop them.
+ * delay other messages. Messages that are too large even for that go in pieces; for version 0.4 they are refused with a reason.
  */
 public final class PayloadChannel implements Extension {
 
@@ -76,7 +82,15 @@ public final class PayloadChannel implements Extension {
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(8);
 
+    /** A piece and its frame fit into an ordinary message, unless that has been made smaller. */
+    private static final int PIECE = 128 * 1_024;
+
+    private static final List<byte[]> NO_ARRAYS = List.of(new byte[0]);
+
     private final ActorSystem system;
+    private final int longestInPieces;
+    private final OutgoingTransfers transfers;
+    private final ActorRef<Object> largeMessages;
     private final ActorRefResolver resolver;
     private final boolean isCluster;
     private final long longestOrdinary;
@@ -111,7 +125,14 @@ public final class PayloadChannel implements Extension {
         this.largeLimits = new Outlet.Limits(
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-large-message-queue-size") / 2 : 1, LARGE_BYTES);
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
-        typed.systemActorOf(receiver(), NAME, Props.empty());
+        this.longestInPieces = PayloadFormat.get(typed).maxSize();
+        this.transfers = new OutgoingTransfers((int) Math.min(PIECE, longest), this::sendStep);
+        this.largeMessages = typed.systemActorOf(
+                LargeMessages.create(
+                        transfers,
+                        self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep)),
+                NAME,
+                Props.empty());
         DroppedMessages.sendAgain(typed, this::isGone);
         SourceRefRelay.start(typed, this);
     }
@@ -120,39 +141,29 @@ public final class PayloadChannel implements Extension {
         return system.registerExtension(ID);
     }
 
-    private static Behavior<LargeMessage> receiver() {
-        return Behaviors.receiveMessage(arrived -> {
-            LargeMessage message = arrived instanceof LargeMessage.WithFiles files ? files.message() : arrived;
-            if (message instanceof LargeMessage.Request request) {
-                request.replica().tell(request.execute());
-            } else if (message instanceof LargeMessage.Response response) {
-                response.handle().tell(response.completed());
-            }
-            return Behaviors.same();
-        });
-    }
-
-    /** Why an encoded payload cannot be sent; empty if it can. */
-    public Optional<String> whyTooLarge(String what, Payload payload) {
-        return whyTooLarge(what, payload.encodedSize());
-    }
-
-    /** The same for a payload and a baggage that take so many bytes together. */
-    public Optional<String> whyTooLarge(String what, int bytes) {
-        return bytes <= longest
-                ? Optional.empty()
-                : Optional.of("the " + what + " takes " + bytes + " bytes, more than the " + longest + " " + limitedBy);
+    /** Why so many bytes of payload and baggage cannot be sent to a process that reads this format; empty if they can. */
+    public Optional<String> whyTooLarge(String what, int bytes, WireFormat format) {
+        boolean takesPieces = format == WireFormat.COMPACT;
+        if (bytes <= (takesPieces ? longestInPieces : longest)) {
+            return Optional.empty();
+        }
+        return Optional.of("the " + what + " takes " + bytes + " bytes, more than the "
+                + (takesPieces ? longestInPieces + " of swell.values.max-size" : longest + " " + limitedBy));
     }
 
     /** Whether a request of this size may be sent now: a large one needs room on its connection, or in memory to wait for that. */
     public boolean takes(int bytes, ActorRef<?> replica) {
+        if (bytes > longest) {
+            return !isFull();
+        }
         Peer peer = bytes > longestOrdinary && isFull() ? peerOf(replica) : null;
         return peer == null || peer.large().hasRoom();
     }
 
     /** Whether messages that wait to be sent take so much memory that no more should be begun. */
     public boolean isFull() {
-        return waitingBytes.get() > mostWaitingBytes;
+        // One payload in pieces must never suffice, or it would hold up small calls.
+        return waitingBytes.get() > mostWaitingBytes || transfers.bytes() > Math.max(mostWaitingBytes, longestInPieces);
     }
 
     /** The process of an actor; null for this one. */
@@ -166,25 +177,85 @@ public final class PayloadChannel implements Extension {
      *
      * @param bytes of its encoded payload and its baggage
      * @param request creates it when it is sent
-     * @return the request if it must wait; null if it was sent
+     * @return null if it was sent; otherwise withdraws it, and tells whether it still waited
      */
-    public @Nullable Unsent send(int bytes, Supplier<Execute> request, ActorRef<ReplicaCommand> replica) {
+    public @Nullable BooleanSupplier send(int bytes, Supplier<Execute> request, ActorRef<ReplicaCommand> replica) {
         Peer peer = peerOf(replica);
         if (peer == null) {
             replica.tell(request.get());
             return null;
         }
-        if (bytes <= longestOrdinary) {
-            return peer.ordinary().send(bytes, () -> replica.tell(request.get()), () -> {});
+        if (bytes > longest) {
+            return requestInPieces(request, replica);
         }
-        return peer.large()
-                .send(
-                        bytes,
-                        () -> {
-                            Execute execute = request.get();
-                            sendLarge(new LargeMessage.Request(execute, replica), execute.request(), replica);
+        Runnable large = () -> {
+            Execute execute = request.get();
+            sendLarge(new LargeMessage.Request(execute, replica), execute.request(), replica);
+        };
+        Unsent unsent = bytes <= longestOrdinary
+                ? peer.ordinary().send(bytes, () -> replica.tell(request.get()), () -> {})
+                : peer.large().send(bytes, large, () -> {});
+        return unsent == null ? null : unsent::withdraw;
+    }
+
+    private BooleanSupplier requestInPieces(Supplier<Execute> request, ActorRef<ReplicaCommand> replica) {
+        Execute first = request.get();
+        long transfer = offer(
+                first.request(),
+                replica,
+                new OutgoingTransfers.Ending(
+                        id -> sendStep(
+                                new LargeMessage.RequestEnvelope(
+                                        id, new LargeMessage.Request(request.get(), replica).withArrays(NO_ARRAYS)),
+                                largeMessagesAt(replica)),
+                        why -> first.replyTo()
+                                .tell(new RequestFailed(
+                                        first.requestId(),
+                                        HandlerFailed.REQUEST_TOO_LARGE,
+                                        "the request " + why,
+                                        false)),
+                        () -> {}));
+        return () -> transfers.remove(transfer).isPresent();
+    }
+
+    private void answerInPieces(RequestCompleted answer, ActorRef<HandleCommand> handle, Runnable whenSent) {
+        LargeMessage.Response emptied = new LargeMessage.Response(answer, handle).withArrays(NO_ARRAYS);
+        offer(
+                answer.response(),
+                handle,
+                new OutgoingTransfers.Ending(
+                        id -> {
+                            sendStep(new LargeMessage.ResponseEnvelope(id, emptied), largeMessagesAt(handle));
+                            whenSent.run();
                         },
-                        () -> {});
+                        why -> {
+                            send(
+                                    new RequestFailed(
+                                            answer.requestId(),
+                                            HandlerFailed.RESPONSE_TOO_LARGE,
+                                            "the response " + why,
+                                            answer.inLine()),
+                                    handle);
+                            whenSent.run();
+                        },
+                        whenSent));
+    }
+
+    private long offer(Payload payload, ActorRef<?> receiver, OutgoingTransfers.Ending ending) {
+        Offer offer = transfers.hold(payload.arrays(), largeMessages.narrow(), ending);
+        sendStep(offer, largeMessagesAt(receiver));
+        largeMessages.tell(LargeMessages.Signal.OFFERED);
+        return offer.id();
+    }
+
+    private void sendStep(LargeMessage step, ActorRef<LargeMessage> receiver) {
+        Objects.requireNonNull(peerOf(receiver))
+                .large()
+                .send(step instanceof Piece piece ? piece.bytes().length : 0, () -> receiver.tell(step), () -> {});
+    }
+
+    private ActorRef<LargeMessage> largeMessagesAt(ActorRef<?> neighbour) {
+        return resolver.resolveActorRef(neighbour.path().address() + PATH);
     }
 
     /**
@@ -199,6 +270,10 @@ public final class PayloadChannel implements Extension {
                 : 0;
         Peer peer = bytes > longestOrdinary ? peerOf(handle) : null;
         if (peer != null && answer instanceof RequestCompleted completed) {
+            if (bytes > longest) {
+                answerInPieces(completed, handle, whenSent);
+                return false;
+            }
             return peer.large()
                             .send(
                                     bytes,
@@ -233,8 +308,7 @@ public final class PayloadChannel implements Extension {
     }
 
     private void sendLarge(LargeMessage message, Payload payload, ActorRef<?> receiver) {
-        resolver.<LargeMessage>resolveActorRef(receiver.path().address() + PATH)
-                .tell(payload.hasAttachments() ? new LargeMessage.WithFiles(message) : message);
+        largeMessagesAt(receiver).tell(payload.hasAttachments() ? new LargeMessage.WithFiles(message) : message);
     }
 
     /** Marks are answered by Akka itself, also in older nodes. The number after a path chooses one of Artery's lanes. */

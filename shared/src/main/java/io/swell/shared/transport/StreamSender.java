@@ -18,6 +18,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.protocol.service.Thrown;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,10 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private final OutgoingStream stream;
     private final Owner owner;
     private final PayloadChannel channel;
+
+    /** Answers that wait for the connection or travel in pieces; they need no repetition. */
+    private final AtomicInteger unsent = new AtomicInteger();
+
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     private final Deque<TypedValue> buffer = new ArrayDeque<>();
 
@@ -172,8 +178,9 @@ public final class StreamSender extends AbstractBehavior<Object> {
         }
         if (request.requestId() == answered
                 && lastAnswer != null
+                && unsent.get() == 0
                 && request.replyTo().equals(reader)) {
-            channel.answer(lastAnswer, request.replyTo(), () -> {}); // it may have been lost with a connection
+            send(lastAnswer, request.replyTo()); // it may have been lost with a connection
         }
         asked = Math.max(asked, request.requestId());
     }
@@ -196,7 +203,9 @@ public final class StreamSender extends AbstractBehavior<Object> {
             buffer.add(element);
         } catch (NotSerializableException e) {
             owner.failed(e);
-            failure = id -> new RequestFailed(id, HandlerFailed.RESPONSE_UNSENDABLE, Failures.message(e), false);
+            String type =
+                    e instanceof ValueTooLarge ? HandlerFailed.RESPONSE_TOO_LARGE : HandlerFailed.RESPONSE_UNSENDABLE;
+            failure = id -> new RequestFailed(id, type, Failures.message(e), false);
         }
     }
 
@@ -231,7 +240,13 @@ public final class StreamSender extends AbstractBehavior<Object> {
             return;
         }
         answered = asked;
-        channel.answer(lastAnswer, to, () -> {});
+        send(lastAnswer, to);
+    }
+
+    private void send(HandleCommand answer, ActorRef<HandleCommand> to) {
+        if (!channel.answer(answer, to, unsent::decrementAndGet)) {
+            unsent.incrementAndGet();
+        }
     }
 
     private StreamCall.Part nextPart() {
@@ -250,7 +265,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
                     ? PayloadFormat.get(getContext().getSystem()).local(value)
                     : Payload.of(value)
                             .encode(SerializationExtension.get(getContext().getSystem()), readerFormat);
-            Optional<String> tooLarge = channel.whyTooLarge("element", payload);
+            Optional<String> tooLarge = channel.whyTooLarge("element", payload.encodedSize(), readerFormat);
             tooLarge.ifPresent(why -> owner.failed(new NotSerializableException(why)));
             return tooLarge.isPresent()
                     ? new RequestFailed(id, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), false)

@@ -1,7 +1,7 @@
 package io.swell.shared.transport;
 
 /** A message that waits until it can be sent to its process. Compared by identity. */
-public final class Unsent {
+final class Unsent {
 
     private final Outlet outlet;
     private final int bytes;
@@ -16,7 +16,7 @@ public final class Unsent {
     }
 
     /** Whether it still waited; it is never sent then. */
-    public boolean withdraw() {
+    boolean withdraw() {
         return outlet.withdraw(this);
     }
 

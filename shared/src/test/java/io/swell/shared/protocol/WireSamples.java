@@ -253,6 +253,20 @@ final class WireSamples {
                                 8, payload, Duration.ZERO, handle, 9, 10, CallContext.NONE, CallChain.NONE),
                         replica),
                 new LargeMessage.Response(new HandleCommand.RequestCompleted(9, payload, true, false), handle),
+                new LargeMessage.Offer(1, List.of(2, 3), handle.unsafeUpcast()),
+                new LargeMessage.Fetch(1, 2, 3, handle.unsafeUpcast()),
+                new LargeMessage.Piece(1, 2, new byte[] {3}),
+                new LargeMessage.RequestEnvelope(
+                        1,
+                        new LargeMessage.Request(
+                                new ReplicaCommand.Execute(
+                                        8, payload, Duration.ZERO, handle, 9, 10, CallContext.NONE, CallChain.NONE),
+                                replica)),
+                new LargeMessage.ResponseEnvelope(
+                        1,
+                        new LargeMessage.Response(new HandleCommand.RequestCompleted(9, payload, true, false), handle)),
+                new LargeMessage.Declined(1, "too large"),
+                new LargeMessage.Withdrawn(1),
                 new LargeMessage.WithFiles(new LargeMessage.Response(
                         new HandleCommand.RequestCompleted(10, payload, true, false), handle)),
                 new StatusPage(status(), StatusPage.Cursor.START, true),

@@ -20,7 +20,7 @@ import java.util.Map;
 public final class Attachments {
 
     /** Shorter arrays stay in the document. */
-    private static final int SHORTEST = 64 * 1_024;
+    static final int SHORTEST = 64 * 1_024;
 
     private Attachments() {}
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,19 @@ public final class Payload {
             size += attachment.length;
         }
         return size;
+    }
+
+    /** The encoded bytes, and then the attachments. */
+    public List<byte[]> arrays() {
+        return Stream.concat(Stream.of(toWire().bytes()), toWire().attachments().stream())
+                .toList();
+    }
+
+    /** The encoded payload with other {@link #arrays}. */
+    public Payload withArrays(List<byte[]> arrays) {
+        Encoded old = toWire();
+        return fromWire(new Encoded(
+                old.serializerId(), old.manifest(), arrays.get(0), old.reads(), arrays.subList(1, arrays.size())));
     }
 
     /** Whether it is encoded with {@link Attachments}. */

@@ -60,6 +60,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.Some;
 import scala.jdk.javaapi.CollectionConverters;
@@ -83,6 +84,9 @@ public final class PayloadFormat implements Extension {
             "no Creators, like default constructor, exist\\): cannot|no delegate- or property-based Creator");
 
     private static final String COPY_LOCAL = "swell.values.copy-local";
+
+    private static final String MAX_SIZE = "swell.values.max-size";
+    private static final String LARGE_FRAME = "akka.remote.artery.advanced.maximum-large-frame-size";
 
     private static final String JACKSON = "akka.serialization.jackson.";
 
@@ -115,6 +119,7 @@ public final class PayloadFormat implements Extension {
     private final KnownClasses known = new KnownClasses(TypeFactory.defaultInstance(), LibraryModules.present());
     private final PayloadClasses classes = new PayloadClasses(known);
     private final ValueCodecs codecs;
+    private final int maxSize;
     private final TypeCodec ofObject;
     private final List<ValueModule> modules = new CopyOnWriteArrayList<>();
     private final ObjectMapper mapper;
@@ -141,13 +146,25 @@ public final class PayloadFormat implements Extension {
                         StreamCall.Part.class)
                 .forEach(classes::add);
         mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
-        this.codecs = new ValueCodecs(mapper, known);
+        Config config = system.settings().config();
+        this.maxSize = (int) Math.min(
+                1 << 30,
+                Stream.of(MAX_SIZE, LARGE_FRAME)
+                        .filter(config::hasPath)
+                        .mapToLong(config::getBytes)
+                        .max()
+                        .orElse(Long.MAX_VALUE));
+        this.codecs = new ValueCodecs(mapper, known, maxSize);
         codecs.registerModulesOf(system.dynamicAccess().classLoader());
         this.ofObject = codecs.of(Object.class);
-        Config config = system.settings().config();
         this.copiesLocalValues = config.hasPath(COPY_LOCAL) && config.getBoolean(COPY_LOCAL);
         this.any = declared(Object.class, "a value of a stream");
         this.text = declared(String.class, "an element in JSON");
+    }
+
+    /** Of an encoded request or response, in bytes. What fits into one frame is always allowed. */
+    public int maxSize() {
+        return maxSize;
     }
 
     public ValueCodecs codecs() {
@@ -262,7 +279,8 @@ public final class PayloadFormat implements Extension {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
                 return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
-            } else if (receiver != Receiver.SAME_CODE && mayHaveFiles(value)) {
+            } else if ((receiver != Receiver.SAME_CODE && mayHaveFiles(value))
+                    || (receiver == Receiver.CURRENT && hasLargeValue(value))) {
                 List<byte[]> files = new ArrayList<>(0);
                 return new Encoded(
                         IDENTIFIER,
@@ -276,6 +294,17 @@ public final class PayloadFormat implements Extension {
                     : receiver.bytesOf(value, ofObject);
             return new Encoded(IDENTIFIER, name(value), bytes);
         });
+    }
+
+    private static boolean hasLargeValue(Object value) {
+        if (value instanceof TypedValue.Holder holder) {
+            for (TypedValue typed : holder.typedValues()) {
+                if (typed.encodedSize() >= Attachments.SHORTEST) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean mayHaveFiles(Object value) {
@@ -385,7 +414,9 @@ public final class PayloadFormat implements Extension {
 
     private static NotSerializableException failure(String verb, String name, Throwable cause) {
         if (cause instanceof ValueRefusal refusal) {
-            NotSerializableException refused = new NotSerializableException(refusal.describe(name));
+            NotSerializableException refused = refusal.isTooLarge()
+                    ? new ValueTooLarge(refusal.describe(name))
+                    : new NotSerializableException(refusal.describe(name));
             refused.initCause(refusal.getCause());
             return refused;
         }

@@ -1,0 +1,180 @@
+package io.swell.shared.transport;
+
+import akka.actor.typed.ActorRef;
+import io.swell.shared.protocol.LargeMessage;
+import io.swell.shared.protocol.LargeMessage.Declined;
+import io.swell.shared.protocol.LargeMessage.Fetch;
+import io.swell.shared.protocol.LargeMessage.Offer;
+import io.swell.shared.protocol.LargeMessage.Piece;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Fetches the payloads that other processes offer, in the order of the offers and only as many at a time as its share of the heap holds.
+ * It asks again for pieces that a broken connection has lost. Used by one actor.
+ */
+final class IncomingTransfers {
+
+    static final Duration TICK = Duration.ofSeconds(5);
+
+    /** After so many, each side takes the other for gone. */
+    static final int MOST_SILENT_TICKS = 12;
+
+    /** Bytes that are asked for at a time; two such requests are under way. That fills 1 Gbit/s at a round trip of 8 ms. */
+    private static final int STEP = 1 << 20;
+
+    /** Limits the pieces that other messages wait behind. */
+    private static final int MOST_ACTIVE = 4;
+
+    private static final class Arriving {
+        private final Offer offer;
+        private final long size;
+
+        /** Empty while it waits for its turn. */
+        private List<byte[]> arrays = List.of();
+
+        private int received;
+        private int asked;
+        private int silentTicks;
+
+        Arriving(Offer offer) {
+            this.offer = offer;
+            this.size =
+                    offer.sizes().stream().mapToLong(Integer::toUnsignedLong).sum();
+        }
+    }
+
+    private final long longest;
+    private final long memory;
+    private final ActorRef<LargeMessage> self;
+    private final BiConsumer<LargeMessage, ActorRef<LargeMessage>> send;
+    private final Map<Long, Arriving> waiting = new LinkedHashMap<>();
+    private final Map<Long, Arriving> active = new LinkedHashMap<>();
+
+    /**
+     * Both limits are in bytes.
+     *
+     * @param longest payload
+     * @param memory for all incomplete payloads; a single one may exceed it
+     */
+    IncomingTransfers(
+            long longest,
+            long memory,
+            ActorRef<LargeMessage> self,
+            BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
+        this.longest = longest;
+        this.memory = memory;
+        this.self = self;
+        this.send = send;
+    }
+
+    boolean isEmpty() {
+        return active.isEmpty() && waiting.isEmpty();
+    }
+
+    void onOffer(Offer offer) {
+        Arriving payload = new Arriving(offer);
+        if (payload.size > longest) {
+            decline(payload, "the " + longest + " of the receiver's swell.values.max-size");
+        } else {
+            waiting.put(offer.id(), payload);
+            beginNext();
+        }
+    }
+
+    void onPiece(Piece piece) {
+        Arriving payload = active.get(piece.id());
+        if (payload == null || piece.offset() != payload.received) {
+            return; // a repeated piece, or one after a gap
+        }
+        int at = piece.offset();
+        for (byte[] array : payload.arrays) {
+            if (at >= 0 && piece.bytes().length <= array.length - at) {
+                System.arraycopy(piece.bytes(), 0, array, at, piece.bytes().length);
+                payload.received += piece.bytes().length;
+                payload.silentTicks = 0;
+                askForMore(payload);
+                return;
+            }
+            at -= array.length;
+        }
+    }
+
+    /** Ends a transfer, and returns its arrays if they are complete. */
+    Optional<List<byte[]>> end(long id) {
+        waiting.remove(id);
+        Arriving payload = active.remove(id);
+        beginNext();
+        return Optional.ofNullable(payload).filter(it -> it.received == it.size).map(it -> it.arrays);
+    }
+
+    void tick() {
+        waiting.values().forEach(payload -> fetch(payload, 0, 0));
+        for (Arriving payload : List.copyOf(active.values())) {
+            int silent = payload.silentTicks++;
+            if (silent >= MOST_SILENT_TICKS) {
+                active.remove(payload.offer.id());
+            } else if (silent > 1
+                    && !waiting.isEmpty()
+                    && payload.received < payload.size) { // a dead sender must not hold up the others
+                active.remove(payload.offer.id());
+                payload.arrays = List.of();
+                payload.received = 0;
+                payload.asked = 0;
+                waiting.put(payload.offer.id(), payload);
+            } else if (silent > 0) {
+                payload.asked = payload.received;
+                askForMore(payload);
+            }
+        }
+        beginNext();
+    }
+
+    private void beginNext() {
+        while (!waiting.isEmpty() && active.size() < MOST_ACTIVE) {
+            Arriving next = waiting.values().iterator().next();
+            if (!active.isEmpty()
+                    && next.size
+                                    + active.values().stream()
+                                            .mapToLong(it -> it.size)
+                                            .sum()
+                            > memory) {
+                return;
+            }
+            waiting.remove(next.offer.id());
+            try {
+                next.arrays = next.offer.sizes().stream().map(byte[]::new).toList();
+            } catch (OutOfMemoryError e) {
+                decline(next, "the receiver's heap has free");
+                continue;
+            }
+            active.put(next.offer.id(), next);
+            askForMore(next);
+        }
+    }
+
+    private void askForMore(Arriving payload) {
+        if (payload.received == payload.size) {
+            fetch(payload, payload.received, payload.received);
+        }
+        while (payload.asked < payload.size && payload.asked - payload.received <= STEP) {
+            int from = payload.asked;
+            payload.asked = (int) Math.min(payload.size, (long) from + STEP);
+            fetch(payload, from, payload.asked);
+        }
+    }
+
+    private void fetch(Arriving payload, int from, int to) {
+        send.accept(new Fetch(payload.offer.id(), from, to, self), payload.offer.sender());
+    }
+
+    private void decline(Arriving payload, String limit) {
+        send.accept(
+                new Declined(payload.offer.id(), "takes " + payload.size + " bytes, more than " + limit),
+                payload.offer.sender());
+    }
+}

@@ -1,0 +1,73 @@
+package io.swell.shared.transport;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.swell.shared.protocol.LargeMessage;
+import io.swell.shared.protocol.LargeMessage.Declined;
+import io.swell.shared.protocol.LargeMessage.Fetch;
+import io.swell.shared.protocol.LargeMessage.Offer;
+import io.swell.shared.protocol.LargeMessage.Piece;
+import io.swell.shared.protocol.LargeMessage.Withdrawn;
+import java.util.function.Function;
+
+/** The actor at the end of the connection for large messages. It passes them on, and serves both sides of transfers in pieces. */
+final class LargeMessages {
+
+    enum Signal {
+        /** This process has begun a transfer. */
+        OFFERED,
+        TICK
+    }
+
+    private final OutgoingTransfers outgoing;
+    private final IncomingTransfers incoming;
+
+    private LargeMessages(OutgoingTransfers outgoing, IncomingTransfers incoming) {
+        this.outgoing = outgoing;
+        this.incoming = incoming;
+    }
+
+    /** Its timer runs only during transfers. */
+    static Behavior<Object> create(
+            OutgoingTransfers outgoing, Function<ActorRef<LargeMessage>, IncomingTransfers> incoming) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            LargeMessages actor =
+                    new LargeMessages(outgoing, incoming.apply(context.getSelf().narrow()));
+            return Behaviors.receiveMessage(message -> {
+                actor.onMessage(message);
+                if ((outgoing.bytes() > 0 || !actor.incoming.isEmpty()) && !timers.isTimerActive(Signal.TICK)) {
+                    timers.startSingleTimer(Signal.TICK, IncomingTransfers.TICK);
+                }
+                return Behaviors.same();
+            });
+        }));
+    }
+
+    private void onMessage(Object message) {
+        if (message instanceof LargeMessage.WithFiles files) {
+            onMessage(files.message());
+        } else if (message instanceof LargeMessage.Request request) {
+            request.replica().tell(request.execute());
+        } else if (message instanceof LargeMessage.Response response) {
+            response.handle().tell(response.completed());
+        } else if (message instanceof Offer offer) {
+            incoming.onOffer(offer);
+        } else if (message instanceof Piece piece) {
+            incoming.onPiece(piece);
+        } else if (message instanceof LargeMessage.RequestEnvelope envelope) {
+            incoming.end(envelope.id()).map(envelope.request()::withArrays).ifPresent(this::onMessage);
+        } else if (message instanceof LargeMessage.ResponseEnvelope envelope) {
+            incoming.end(envelope.id()).map(envelope.response()::withArrays).ifPresent(this::onMessage);
+        } else if (message instanceof Withdrawn withdrawn) {
+            incoming.end(withdrawn.id());
+        } else if (message instanceof Fetch fetch) {
+            outgoing.onFetch(fetch);
+        } else if (message instanceof Declined declined) {
+            outgoing.remove(declined.id()).ifPresent(it -> it.declined().accept(declined.why()));
+        } else if (message == Signal.TICK) {
+            outgoing.tick();
+            incoming.tick();
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.swell.shared.transport;
+
+import akka.actor.typed.ActorRef;
+import io.swell.shared.protocol.LargeMessage;
+import io.swell.shared.protocol.LargeMessage.Fetch;
+import io.swell.shared.protocol.LargeMessage.Offer;
+import io.swell.shared.protocol.LargeMessage.Piece;
+import io.swell.shared.protocol.LargeMessage.Withdrawn;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Holds the payloads that other processes fetch in pieces. A message is created only after its last piece, so it can be withdrawn until
+ * then, and has the time that then remains. Thread-safe.
+ */
+final class OutgoingTransfers {
+
+    /**
+     * What the sender does when a transfer ends. Unless it is withdrawn, exactly one of them runs.
+     *
+     * @param fetched gets the id
+     * @param declined gets the reason
+     * @param lost if the receiver does not answer
+     */
+    record Ending(LongConsumer fetched, Consumer<String> declined, Runnable lost) {}
+
+    private static final class Held {
+        private final List<byte[]> arrays;
+        private final int size;
+        private final Ending ending;
+        private final AtomicInteger silentTicks = new AtomicInteger();
+
+        Held(List<byte[]> arrays, Ending ending) {
+            this.arrays = arrays;
+            this.size = arrays.stream().mapToInt(it -> it.length).sum();
+            this.ending = ending;
+        }
+    }
+
+    private final int pieceBytes;
+    private final BiConsumer<LargeMessage, ActorRef<LargeMessage>> send;
+    private final Map<Long, Held> held = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+
+    OutgoingTransfers(int pieceBytes, BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
+        this.pieceBytes = pieceBytes;
+        this.send = send;
+    }
+
+    /** Of all that is held. */
+    long bytes() {
+        return bytes.get();
+    }
+
+    /** Returns the message that begins the transfer. */
+    Offer hold(List<byte[]> arrays, ActorRef<LargeMessage> self, Ending ending) {
+        long id = UUID.randomUUID().getLeastSignificantBits();
+        Held payload = new Held(arrays, ending);
+        bytes.addAndGet(payload.size);
+        held.put(id, payload);
+        return new Offer(id, arrays.stream().map(it -> it.length).toList(), self);
+    }
+
+    /** Empty if the transfer has ended. */
+    Optional<Ending> remove(long id) {
+        Held payload = held.remove(id);
+        if (payload == null) {
+            return Optional.empty();
+        }
+        bytes.addAndGet(-payload.size);
+        return Optional.of(payload.ending);
+    }
+
+    void onFetch(Fetch fetch) {
+        Held payload = held.get(fetch.id());
+        if (payload == null) {
+            send.accept(new Withdrawn(fetch.id()), fetch.receiver());
+        } else if (fetch.from() == payload.size) {
+            remove(fetch.id()).ifPresent(it -> it.fetched.accept(fetch.id()));
+        } else {
+            payload.silentTicks.set(0);
+            sendPieces(payload, fetch);
+        }
+    }
+
+    /** No piece spans two arrays. */
+    private void sendPieces(Held payload, Fetch fetch) {
+        int start = 0;
+        for (byte[] array : payload.arrays) {
+            int end = Math.min(array.length, fetch.to() - start);
+            for (int at = Math.max(0, fetch.from() - start); at < end; at += pieceBytes) {
+                send.accept(
+                        new Piece(
+                                fetch.id(), start + at, Arrays.copyOfRange(array, at, Math.min(end, at + pieceBytes))),
+                        fetch.receiver());
+            }
+            start += array.length;
+        }
+    }
+
+    void tick() {
+        held.forEach((id, payload) -> {
+            if (payload.silentTicks.incrementAndGet() > IncomingTransfers.MOST_SILENT_TICKS) {
+                remove(id).ifPresent(it -> it.lost.run());
+            }
+        });
+    }
+}

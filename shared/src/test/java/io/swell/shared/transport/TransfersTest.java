@@ -1,0 +1,138 @@
+package io.swell.shared.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import io.swell.shared.protocol.LargeMessage;
+import io.swell.shared.protocol.LargeMessage.Fetch;
+import io.swell.shared.protocol.LargeMessage.Offer;
+import io.swell.shared.protocol.LargeMessage.Piece;
+import io.swell.shared.protocol.LargeMessage.Withdrawn;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Both sides of transfers in pieces, with a network that the test controls. */
+class TransfersTest {
+
+    private static final int MIB = 1 << 20;
+
+    private final ActorRef<LargeMessage> anyone =
+            TestInbox.<LargeMessage>create().getRef();
+    private final Deque<LargeMessage> network = new ArrayDeque<>();
+    private final OutgoingTransfers sender = new OutgoingTransfers(100_000, (step, to) -> network.add(step));
+    private final IncomingTransfers receiver =
+            new IncomingTransfers(20 * MIB, 7 * MIB, anyone, (step, to) -> network.add(step));
+    private final Map<Long, List<byte[]>> sent = new HashMap<>();
+    private final List<Long> arrived = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    private long offer(int... sizes) {
+        List<byte[]> arrays = IntStream.of(sizes).mapToObj(byte[]::new).toList();
+        arrays.forEach(random::nextBytes);
+        Offer offer = sender.hold(
+                arrays, anyone, new OutgoingTransfers.Ending(this::end, failures::add, () -> failures.add("lost")));
+        sent.put(offer.id(), arrays);
+        receiver.onOffer(offer);
+        return offer.id();
+    }
+
+    private void run(int ticks, Predicate<LargeMessage> isLost) {
+        for (int tick = 0; tick < ticks; tick++) {
+            for (LargeMessage step = network.poll(); step != null; step = network.poll()) {
+                if (!isLost.test(step)) {
+                    deliver(step);
+                }
+            }
+            sender.tick();
+            receiver.tick();
+        }
+    }
+
+    private void deliver(LargeMessage step) {
+        if (step instanceof Fetch fetch) {
+            sender.onFetch(fetch);
+        } else if (step instanceof Piece piece) {
+            receiver.onPiece(piece);
+        } else {
+            end(((Withdrawn) step).id());
+        }
+    }
+
+    private void end(long id) {
+        receiver.end(id).ifPresent(arrays -> {
+            assertThat(Arrays.deepEquals(
+                            arrays.toArray(),
+                            Objects.requireNonNull(sent.get(id)).toArray()))
+                    .isTrue();
+            arrived.add(id);
+        });
+    }
+
+    @AfterEach
+    void nothingIsKept() {
+        assertThat(sender.bytes()).isZero();
+        assertThat(receiver.isEmpty()).isTrue();
+    }
+
+    @Test
+    void fetchesOnlyWhatItsMemoryHoldsAndEachByteOnce() {
+        List<Long> all = List.of(offer(3 * MIB), offer(0, 1, 3 * MIB - 1), offer(9 * MIB));
+        assertThat(network).extracting("id").containsOnly(all.get(0), all.get(1));
+        AtomicInteger bytes = new AtomicInteger();
+
+        run(1, step -> {
+            bytes.addAndGet(step instanceof Piece piece ? piece.bytes().length : 0);
+            return false;
+        });
+
+        assertThat(arrived).containsExactlyInAnyOrderElementsOf(all);
+        assertThat(bytes).hasValue(15 * MIB);
+    }
+
+    @Test
+    void lostPiecesAreFetchedAgainWhileOthersWait() {
+        List<Long> all = List.of(offer(17, 9 * MIB, 70_000), offer(6 * MIB), offer(5 * MIB));
+
+        run(500, step -> random.nextInt(15) == 0);
+
+        assertThat(arrived).containsExactlyInAnyOrderElementsOf(all);
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void aSilentSenderLosesItsTurnAndIsThenGivenUp() {
+        long dead = offer(6 * MIB);
+        long alive = offer(6 * MIB);
+
+        run(4, step -> step instanceof Fetch fetch && fetch.id() == dead);
+        assertThat(arrived).containsExactly(alive);
+        run(IncomingTransfers.MOST_SILENT_TICKS, step -> true);
+
+        assertThat(failures).containsExactly("lost");
+    }
+
+    @Test
+    void aWithdrawnPayloadNeverArrives() {
+        long id = offer(6 * MIB);
+        deliver(network.remove());
+
+        assertThat(sender.remove(id)).isPresent();
+        run(1, step -> false);
+
+        assertThat(arrived).isEmpty();
+    }
+}
