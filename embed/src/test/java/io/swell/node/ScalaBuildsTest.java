@@ -46,7 +46,8 @@ class ScalaBuildsTest {
 
     @Test
     void theBomForScala3HasTheArtifactsAndTheJacksonOfTheOther() throws IOException {
-        List<String> notNamedByUsers = List.of("node", "shared", "json", "actor", "services", "workers", "simulator", "bom");
+        List<String> notNamedByUsers =
+                List.of("node", "shared", "json", "actor", "services", "workers", "simulator", "bom");
         Pattern fact = Pattern.compile("<artifactId>swell[^<]*|<jackson.version>[^<]*");
 
         assertThat(fact.matcher(Files.readString(Path.of("../bom/pom.xml")))

@@ -92,11 +92,11 @@ public final class ValueFormats implements Bench {
         }
     }
 
-    private interface Step<A, B extends @Nullable Object> {
+    private interface Step<A, B> {
         B apply(A input) throws IOException;
     }
 
-    private record Format(String name, Step<Object, byte[]> write, Step<byte[], @Nullable Object> read) {}
+    private record Format(String name, Step<Object, byte[]> write, Step<byte[], Object> read) {}
 
     private record Case(String name, Type type, Object value) {}
 
@@ -120,9 +120,14 @@ public final class ValueFormats implements Bench {
         try {
             for (Case each : cases()) {
                 TypeCodec codec = codecs.of(each.type());
-                List<Format> formats =
-                        List.of(new Format("Swell", it -> codec.toBytes(it, false), codec::fromBytes), kryo, fory);
-                List<Samples> micros = measure(formats, each.value(), call.quick() ? 4 : 20);
+                List<Format> formats = List.of(
+                        new Format(
+                                "Swell",
+                                it -> codec.toBytes(it, false),
+                                it -> Objects.requireNonNull(codec.fromBytes(it))),
+                        kryo,
+                        fory);
+                List<Samples> micros = measure(formats, each.value(), call.quick() ? 4 : 30);
                 int[] bytes = new int[formats.size()];
                 for (int i = 0; i < bytes.length; i++) {
                     Format format = formats.get(i);

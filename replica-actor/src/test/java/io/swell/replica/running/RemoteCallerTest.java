@@ -28,6 +28,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -130,13 +131,13 @@ final class RemoteCallerTest {
     }
 
     @Test
-    void aResponseTooLargeForAFrameFailsTheRequest() throws Exception {
+    void aResponseTooLargeForAFrameArrivesInPieces() throws Exception {
+        PayloadChannel.get(handleSide.system()); // as a handle does
         call(3, new Letter("large", 1));
 
-        RequestFailed failed = handle.expectMessageClass(RequestFailed.class, LONG);
-        assertThat(failed.requestId()).isEqualTo(3);
-        assertThat(failed.errorType()).isEqualTo("ResponseTooLarge");
-        assertThat(failed.message()).contains("large-message-destinations").contains("258048");
+        RequestCompleted completed = handle.expectMessageClass(RequestCompleted.class, LONG);
+        assertThat(completed.requestId()).isEqualTo(3);
+        assertThat(completed.response().decode(serialization).toString()).hasSizeGreaterThan(258_048);
     }
 
     @Test

@@ -61,7 +61,7 @@ final class Scalars {
             Token token = wire.token();
             Object value =
                     switch (this) {
-                        case BOOLEAN -> token == Token.TRUE || token == Token.FALSE ? token == Token.TRUE : null;
+                        case BOOLEAN -> (token == Token.TRUE || token == Token.FALSE) ? token == Token.TRUE : null;
                         case BYTE -> (byte) whole(in, Byte.MIN_VALUE, Byte.MAX_VALUE);
                         case SHORT -> (short) whole(in, Short.MIN_VALUE, Short.MAX_VALUE);
                         case CHARACTER -> (char) whole(in, Character.MIN_VALUE, Character.MAX_VALUE);

@@ -100,20 +100,20 @@ public final class CompactInput implements ValueInput {
         return kinds[(int) index].shape().token;
     }
 
-    /** Reads the eight bytes that end with the number, where there are as many, and shifts the others out. */
     private Token fixed(int length, Token found) throws IOException {
         require(length);
         position += length;
-        long bits = 0;
-        if (position >= Long.BYTES) {
-            bits = (long) CompactOutput.EIGHT_BYTES.get(bytes, position - Long.BYTES);
-        } else {
-            for (int i = 0; i < position; i++) {
-                bits = (bits >>> Byte.SIZE) | ((long) bytes[i] << (Long.SIZE - Byte.SIZE));
-            }
-        }
-        argument = bits >> (Long.SIZE - Byte.SIZE * length);
+        argument = numberBefore(position, length);
         return found;
+    }
+
+    /** Reads the eight bytes that end with the number, and shifts the others out. */
+    private long numberBefore(int end, int length) {
+        long bits = end >= Long.BYTES
+                ? (long) CompactOutput.EIGHT_BYTES.get(bytes, end - Long.BYTES)
+                : (long) CompactOutput.EIGHT_BYTES.get(Arrays.copyOf(bytes, Long.BYTES), 0)
+                        << (Long.SIZE - Byte.SIZE * end);
+        return bits >> (Long.SIZE - Byte.SIZE * length);
     }
 
     private long count() throws IOException {
@@ -187,9 +187,19 @@ public final class CompactInput implements ValueInput {
             return null;
         }
         long[] numbers = new long[length()];
-        for (int i = 0; i < numbers.length; i++) {
-            long bits = count();
-            numbers[i] = (bits >>> 1) ^ -(bits & 1);
+        for (int from = 0; from < numbers.length; from += CompactOutput.BLOCK) {
+            int to = Math.min(numbers.length, from + CompactOutput.BLOCK);
+            int length = length();
+            if (length == 0 || length > Long.BYTES) {
+                throw new StreamCorruptedException("no number has " + length + " bytes");
+            }
+            require((long) length * (to - from));
+            int end = position;
+            for (int i = from; i < to; i++) {
+                end += length;
+                numbers[i] = numberBefore(end, length);
+            }
+            position = end;
         }
         return numbers;
     }

@@ -23,6 +23,9 @@ public final class CompactOutput implements ValueOutput {
 
     static final VarHandle EIGHT_BYTES = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    /** So many numbers of an array share one length, which precedes them. A length for each would cost a branch for each byte. */
+    static final int BLOCK = 16;
+
     /** Bytes of the longest count, or of a head with a number. */
     private static final int LONGEST_NUMBER = 10;
 
@@ -121,10 +124,25 @@ public final class CompactOutput implements ValueOutput {
     public void writeLongs(long[] numbers) throws IOException {
         head(Head.LONGS);
         count(numbers.length);
-        reserve(numbers.length);
-        for (long number : numbers) {
-            count((number << 1) ^ (number >> 63)); // the sign becomes the lowest bit
+        for (int from = 0; from < numbers.length; from += BLOCK) {
+            writeBlock(numbers, from, Math.min(numbers.length, from + BLOCK));
         }
+    }
+
+    private void writeBlock(long[] numbers, int from, int to) throws Full {
+        long magnitudes = 0;
+        for (int i = from; i < to; i++) {
+            magnitudes |= numbers[i] ^ (numbers[i] >> 63);
+        }
+        int length = lengthOf(magnitudes);
+        head(length);
+        reserve(BLOCK * Long.BYTES);
+        byte[] bytes = buffer;
+        int at = size;
+        for (int i = from; i < to; i++, at += length) {
+            EIGHT_BYTES.set(bytes, at, numbers[i]);
+        }
+        size = at;
     }
 
     @Override
