@@ -31,6 +31,7 @@ class ArchitectureTest {
     @ValueSource(
             strings = {
                 "io.swell.controller.autoscaling",
+                "io.swell.controller.crashes",
                 "io.swell.controller.deploy.applied",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
