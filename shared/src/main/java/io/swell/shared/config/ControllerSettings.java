@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
+import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param maxStartFailures number of failed starts in a row that makes a deployment unhealthy
  * @param policyTimeLimit time limit of a custom policy for one decision
  * @param dispatcher configuration path of the dispatcher the controller runs on
+ * @param startOneFirst whether a version that has never run starts one replica before the others
  */
 public record ControllerSettings(
         Duration controlLoopInterval,
@@ -30,7 +32,8 @@ public record ControllerSettings(
         Duration startBackoffMax,
         int maxStartFailures,
         Duration policyTimeLimit,
-        String dispatcher) {
+        String dispatcher,
+        boolean startOneFirst) {
 
     public ControllerSettings {
         new Require()
@@ -53,6 +56,32 @@ public record ControllerSettings(
                 .orThrow();
     }
 
+    /** With {@code start-one-first}. */
+    public ControllerSettings(
+            Duration controlLoopInterval,
+            Duration evaluationInterval,
+            Duration reportExpiry,
+            int decisionHistory,
+            Duration orderTimeout,
+            Duration startBackoffMin,
+            Duration startBackoffMax,
+            int maxStartFailures,
+            Duration policyTimeLimit,
+            String dispatcher) {
+        this(
+                controlLoopInterval,
+                evaluationInterval,
+                reportExpiry,
+                decisionHistory,
+                orderTimeout,
+                startBackoffMin,
+                startBackoffMax,
+                maxStartFailures,
+                policyTimeLimit,
+                dispatcher,
+                true);
+    }
+
     /** Reads the content of {@code swell.controller}; Akka reads the dispatcher in it. */
     static Optional<ControllerSettings> read(ConfigSection section) {
         section.permit("controller-dispatcher");
@@ -67,6 +96,7 @@ public record ControllerSettings(
                 section.duration("start-backoff-max"),
                 section.wholeNumber("max-start-failures"),
                 section.duration("policy-time-limit"),
-                section.text("dispatcher")));
+                section.text("dispatcher"),
+                section.read("start-one-first", ValueType.TRUTH)));
     }
 }

@@ -29,6 +29,7 @@ import java.util.OptionalInt;
  * @param drainAwaitsCalls whether a downscale or update lets each call run until its own timeout; false if the user has set
  *     {@code graceful-shutdown-timeout} or {@code longest-job}
  * @param measuresSlots whether {@code max-ongoing-requests} is {@code auto}
+ * @param dedicatedNodes whether its replicas share no node with other deployments
  */
 public record DeploymentConfig(
         DeploymentId id,
@@ -43,7 +44,8 @@ public record DeploymentConfig(
         AutoscalingConfig autoscaling,
         boolean hosted,
         @JsonIgnore boolean drainAwaitsCalls,
-        @JsonIgnore boolean measuresSlots) {
+        @JsonIgnore boolean measuresSlots,
+        boolean dedicatedNodes) {
 
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
 
@@ -114,6 +116,7 @@ public record DeploymentConfig(
                 autoscaling,
                 hosted,
                 gracefulShutdownTimeout.equals(DEFAULT_GRACE),
+                false,
                 false);
     }
 
@@ -179,7 +182,8 @@ public record DeploymentConfig(
                 autoscaling,
                 hosted,
                 drainAwaitsCalls,
-                measuresSlots);
+                measuresSlots,
+                dedicatedNodes);
     }
 
     /** The same with another policy. */
@@ -202,7 +206,8 @@ public record DeploymentConfig(
                 other,
                 hosted,
                 drainAwaitsCalls,
-                measuresSlots);
+                measuresSlots,
+                dedicatedNodes);
     }
 
     /**
@@ -235,6 +240,7 @@ public record DeploymentConfig(
                 autoscaling,
                 section.read("hosted", ValueType.TRUTH),
                 isGraceUnset,
-                slots.isEmpty()));
+                slots.isEmpty(),
+                section.read("dedicated-nodes", ValueType.TRUTH)));
     }
 }

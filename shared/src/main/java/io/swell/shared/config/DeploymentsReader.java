@@ -164,7 +164,8 @@ final class DeploymentsReader {
                 first(config.autoscaling()),
                 config.hosted(),
                 config.drainAwaitsCalls(),
-                config.measuresSlots());
+                config.measuresSlots(),
+                config.dedicatedNodes());
     }
 
     @SuppressWarnings("unchecked") // equal parts have the same type

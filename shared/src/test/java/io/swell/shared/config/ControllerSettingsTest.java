@@ -38,7 +38,7 @@ final class ControllerSettingsTest {
                   order-timeout = 6s
                   start-backoff-min = 7s
                   start-backoff-max = 8s
-                  max-start-failures = 9
+                  max-start-failures = 9, start-one-first = false
                   policy-time-limit = 10s
                   rehearsal = 0
                   dispatcher = my-dispatcher
@@ -55,7 +55,8 @@ final class ControllerSettingsTest {
                         Duration.ofSeconds(8),
                         9,
                         Duration.ofSeconds(10),
-                        "my-dispatcher"));
+                        "my-dispatcher",
+                        false));
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")

@@ -78,4 +78,9 @@ public record HostNode(
         return new HostNode(
                 pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, servesCallers, measured, found, ownWork);
     }
+
+    /** See {@link HostHeap#leak}. */
+    public String leak() {
+        return heap.map(HostHeap::leak).orElse("");
+    }
 }
