@@ -69,6 +69,7 @@ public final class ControllerFixture implements AutoCloseable {
               coordinated-shutdown.exit-jvm = off
             }
             swell.controller.control-loop-interval = 20ms
+            swell.controller.start-one-first = false
             swell.deployments.echo {
               handler = "com.acme.Echo"
               max-ongoing-requests = 3

@@ -36,6 +36,7 @@ class ShortageLogTest {
     private void scaleTo(int replicas) {
         ProcessId host = new ProcessId("host:2551", 1);
         ResourceAmounts cpu = new ResourceAmounts(Map.of("cpu", 1.0));
+        fleet.skipFirstStarts();
         fleet.hostsExpected(Set.of(host));
         fleet.hostReported(new HostChanges(host, HostChanges.EVERYTHING, 1, cpu, false, List.of(), List.of()), SECOND);
         fleet.deploy(ECHO, new ReplicaTemplate("1", cpu, Duration.ofSeconds(20)));

@@ -113,7 +113,11 @@ public final class DeployedSpecs {
     public ReplicaTemplate template(DeploymentConfig config) {
         return templates.computeIfAbsent(
                 new ReplicaTemplate(
-                        version(config), config.resources(), config.gracefulShutdownTimeout(), version(config, "")),
+                        version(config),
+                        config.resources(),
+                        config.gracefulShutdownTimeout(),
+                        version(config, ""),
+                        config.dedicatedNodes()),
                 first -> first);
     }
 
@@ -160,7 +164,8 @@ public final class DeployedSpecs {
                 config.gracefulShutdownTimeout()
                         + batch(config)
                                 .map(it -> "\n" + it.maxSize().orElse(0) + " " + it.maxWait())
-                                .orElse(""));
+                                .orElse("")
+                        + (config.dedicatedNodes() ? "\ndedicated" : ""));
         return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

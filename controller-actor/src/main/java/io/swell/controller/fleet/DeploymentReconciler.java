@@ -9,7 +9,6 @@ import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.controller.fleet.RollingUpdate.Census;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,21 +54,34 @@ final class DeploymentReconciler {
             return (double) (census.serving() + started) / census.target();
         }
 
+        Neighbours neighbours() {
+            return deployment.neighbours(deployment.template());
+        }
+
         int missing() {
             return RollingUpdate.missing(census) - started;
         }
     }
 
     private final Hosts hosts;
+    private final HostChoice choice;
+    private final StartLines lines;
     private final FleetTiming timing;
     private final Supplier<String> suffixes;
     private final Set<DeploymentId> workers = new HashSet<>();
     private long replicasNumbered;
+    private boolean startsOneFirst;
 
-    DeploymentReconciler(Hosts hosts, FleetTiming timing, Supplier<String> suffixes) {
+    DeploymentReconciler(Hosts hosts, StartLines lines, FleetTiming timing, Supplier<String> suffixes) {
         this.hosts = hosts;
+        this.choice = new HostChoice(hosts);
+        this.lines = lines;
         this.timing = timing;
         this.suffixes = suffixes;
+    }
+
+    void setStartOneFirst(boolean isOn) {
+        startsOneFirst = isOn;
     }
 
     void setWorkers(DeploymentId deployment, boolean areWorkers) {
@@ -123,11 +135,15 @@ final class DeploymentReconciler {
      * Starts missing replicas while there is room, each time one of the deployment that has the smallest share of its
      * target. So each gets its first replica before any gets its second, in whatever order they come. Of equal ones, a
      * deployment that has removed replicas to make room comes first: an update must not give its only replica's room to another.
+     * Suspects come after all others.
      */
     void startMissing(Collection<DeploymentState> deployments, long now) {
-        PriorityQueue<Lacking> queue = new PriorityQueue<>(Comparator.comparingDouble(Lacking::shareOfTarget)
-                .thenComparing(lacking -> lacking.deployment.roomOwed() == 0)
-                .thenComparingInt(lacking -> lacking.position));
+        PriorityQueue<Lacking> queue = new PriorityQueue<>(
+                Comparator.comparing((Lacking lacking) -> lacking.neighbours().areSuspects())
+                        .thenComparingDouble(Lacking::shareOfTarget)
+                        .thenComparing(lacking -> lacking.deployment.roomOwed() == 0)
+                        .thenComparing(lacking -> !lacking.neighbours().isDedicated())
+                        .thenComparingInt(lacking -> lacking.position));
         for (DeploymentState deployment : deployments) {
             if (isPlaced(deployment)) {
                 Census census = Census.of(deployment, now);
@@ -136,11 +152,13 @@ final class DeploymentReconciler {
                 int allowed = Math.min(
                         RollingUpdate.missing(census),
                         deployment.backoff().allowed(census.starting() - census.slow(), now));
+                allowed = Math.min(
+                        allowed, safeStarts(deployment, deployment.template().version(), now));
                 if (allowed > 0) {
                     queue.add(new Lacking(
                             deployment,
                             census,
-                            placement(deployment, deployment.template(), now),
+                            choice.placement(deployment, deployment.template(), now),
                             allowed,
                             queue.size()));
                 } else {
@@ -152,15 +170,16 @@ final class DeploymentReconciler {
         while (!queue.isEmpty()) {
             Lacking next = queue.remove();
             DeploymentState deployment = next.deployment;
-            Optional<Host> host = full.containsKey(deployment.reserved(deployment.template()))
-                    ? Optional.empty()
-                    : next.placement.choose(deployment.takeReserved());
-            if (host.isPresent()) {
-                deployment.add(newReplica(deployment, deployment.template(), host.get(), now));
-            } else if (!overbook(deployment, now)) {
-                deployment.setPending(next.missing(), shortage(next, full));
+            ReplicaTemplate template = deployment.template();
+            boolean isFull = full.containsKey(deployment.reserved(template))
+                    && next.neighbours().equals(Neighbours.ORDINARY);
+            Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(deployment.takeReserved()))
+                    .or(() -> choice.lastResort(deployment, template, now));
+            if (host.isEmpty()) {
+                deployment.setPending(next.missing(), choice.shortage(deployment, next.placement, full));
                 continue;
             }
+            deployment.add(newReplica(deployment, template, host.get(), now));
             deployment.oweRoom(deployment.roomOwed() - 1);
             next.started++;
             if (next.started < next.allowed) {
@@ -171,37 +190,17 @@ final class DeploymentReconciler {
         }
     }
 
-    /** Where no node can be added, starts the first replica of a deployment that shares processors, and returns whether it did. */
-    private boolean overbook(DeploymentState deployment, long now) {
-        ReplicaTemplate template = deployment.template();
-        if (!deployment.mayOverbook() || hosts.supply().mayGrowFor(template.resources(), template.version())) {
-            return false;
+    /** How many replicas of the version may start without risking further nodes. Code that has never run starts once. */
+    private int safeStarts(DeploymentState deployment, String version, long now) {
+        int most = deployment.startsOfSuspect(version);
+        if (!startsOneFirst || deployment.trackRecord().hasRun(version) || deployment.isFailing()) {
+            return most;
         }
-        Optional<Host> host = placement(deployment, template, Reservation.withoutCpu(template.resources()), now)
-                .choose();
-        host.ifPresent(chosen -> deployment.add(newReplica(deployment, template, chosen, now)));
-        return host.isPresent();
-    }
-
-    /**
-     * Why the replicas fit on no host, in words.
-     *
-     * @param full resources that fit on no host, and why: computed once, since thousands of deployments may wait for room
-     */
-    private String shortage(Lacking lacking, Map<ResourceAmounts, String> full) {
-        ReplicaTemplate template = lacking.deployment.template();
-        if (awaitsProcessors(lacking.deployment, template)) {
-            return "the CPU of its nodes is saturated, and no other node has capacity";
-        }
-        String known = full.get(lacking.deployment.reserved(template));
-        String shortage = known == null ? lacking.placement.shortage() : known;
-        Map<ProcessId, String> unable = hosts.unable(template.version());
-        if (unable.isEmpty()) {
-            full.put(lacking.deployment.reserved(template), shortage);
-            return shortage;
-        }
-        return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " hosts: "
-                + unable.values().iterator().next();
+        // Also a start that is being stopped, since its System.exit may be why its host leaves.
+        int tries = deployment.count(replica -> replica.version().equals(version)
+                && now < LongStart.STUCK.fromMicros(replica)
+                && (replica.isServing() || replica.host().isLeaving()));
+        return tries > 0 ? 0 : Math.min(most, 1);
     }
 
     void drainAndTry(DeploymentState deployment, long now) {
@@ -259,9 +258,10 @@ final class DeploymentReconciler {
                 "it is tried with fewer replicas",
                 now);
         trial.setShortage("");
-        Placement placement = placement(deployment, tried, now);
-        for (int i = serving.size(); i < trial.replicas() && trial.trouble().isEmpty(); i++) {
-            Optional<Host> host = placement.choose();
+        Placement placement = choice.placement(deployment, tried, now);
+        int starts = Math.min(trial.replicas() - serving.size(), safeStarts(deployment, tried.version(), now));
+        for (int i = 0; i < starts && trial.trouble().isEmpty(); i++) {
+            Optional<Host> host = placement.choose().or(() -> choice.lastResort(deployment, tried, now));
             if (host.isEmpty()) {
                 trial.setShortage(placement.shortage());
                 return;
@@ -281,7 +281,7 @@ final class DeploymentReconciler {
         if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
             return false;
         }
-        Optional<Host> host = placement(deployment, deployment.template(), now)
+        Optional<Host> host = choice.placement(deployment, deployment.template(), now)
                 .choose()
                 .filter(chosen -> (!chosen.isRemovable() || (chosen.isKept() && byHost.size() == 1))
                         && byHost.getOrDefault(chosen, 0) + 2 <= most);
@@ -322,46 +322,11 @@ final class DeploymentReconciler {
                 : draining.toStopped(now, "did not finish in time");
     }
 
-    private Placement placement(DeploymentState deployment, ReplicaTemplate template, long now) {
-        return placement(deployment, template, deployment.reserved(template), now);
-    }
-
-    private Placement placement(DeploymentState deployment, ReplicaTemplate template, ResourceAmounts need, long now) {
-        String version = template.version();
-        Map<ProcessId, Integer> slow = new HashMap<>();
-        deployment
-                .replicas(replica -> LongStart.SLOW.is(replica, now))
-                .forEach(replica -> slow.merge(replica.host().id(), 1, Integer::sum));
-        boolean avoidsUsedUp = awaitsProcessors(deployment, template);
-        return new Placement(
-                hosts.all().stream()
-                        .filter(host -> host.takesReplicas(version) && !(avoidsUsedUp && host.isUsedUp()))
-                        .toList(),
-                need,
-                deployment.replicas(
-                        replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
-                host -> deployment.backoff().failuresOn(host)
-                        + slow.getOrDefault(host, 0)
-                        + (isSuspect(deployment, host, now) ? 1 : 0));
-    }
-
-    /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */
-    private boolean isSuspect(DeploymentState deployment, ProcessId process, long now) {
-        Host host = deployment.backoff().hasSuspects() ? hosts.find(process) : null;
-        return host != null
-                && host.isRemovable()
-                && deployment.backoff().doubt(deployment.id(), host, true, now) != null;
-    }
-
-    /** Whether a further replica waits for a new node, rather than join others that lack processors.  */
-    private boolean awaitsProcessors(DeploymentState deployment, ReplicaTemplate template) {
-        return hosts.supply().mayGrowFor(template.resources(), template.version())
-                && deployment.needsOtherProcessors(hosts);
-    }
-
     private Replica newReplica(DeploymentState deployment, ReplicaTemplate template, Host host, long now) {
         ReplicaId id = new ReplicaId(deployment.id(), suffixes.get());
-        return new Replica(id, template.version(), host, nextNumber(), now, new Starting(now));
+        Replica replica = new Replica(id, template.version(), host, nextNumber(), now, new Starting(now));
+        lines.add(replica, deployment);
+        return replica;
     }
 
     /** Drains what runs, stops what starts. */
@@ -377,6 +342,8 @@ final class DeploymentReconciler {
                 boolean hasTime = movesByChoice && replica.flaw().isEmpty();
                 long deadline = hasTime ? Micros.NEVER : drainDeadline(deployment, replica.version(), now);
                 deployment.move(replica, running.toDraining(now, deadline, reason));
+            } else if (replica.isQueued()) {
+                deployment.forget(replica);
             } else if (replica.isStarting() && workers.contains(deployment.id())) {
                 // It may have started and taken jobs since its host's last report.
                 deployment.move(replica, new Draining(now, Micros.NEVER, reason));

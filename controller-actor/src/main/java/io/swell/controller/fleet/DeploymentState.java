@@ -3,6 +3,7 @@ package io.swell.controller.fleet;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -30,6 +31,7 @@ final class DeploymentState {
     private final Attention attention;
     private final StartBackoff backoff;
     private final Hang hang = new Hang();
+    private final TrackRecord trackRecord = new TrackRecord();
     private final BusyInquiry inquiry = new BusyInquiry();
     private final Reconfiguration reconfiguration = new Reconfiguration();
     private final List<Replica> replicas = new ArrayList<>(1);
@@ -69,6 +71,60 @@ final class DeploymentState {
         return backoff;
     }
 
+    TrackRecord trackRecord() {
+        return trackRecord;
+    }
+
+    /** Of the present version. */
+    Restraint restraint() {
+        return wanted == null ? Restraint.NONE : trackRecord.restraint(wanted.version());
+    }
+
+    Neighbours neighbours(ReplicaTemplate template) {
+        if (template.isDedicated()) {
+            return new Neighbours(id.name(), true);
+        }
+        String suspects = trackRecord.restraint(template.version()).group();
+        return suspects.isEmpty() ? Neighbours.ORDINARY : new Neighbours(suspects, false);
+    }
+
+    void regroup() {
+        replicas.forEach(replica -> replica.setNeighbours(neighbours(templateOf(replica.version()))));
+    }
+
+    /** How many replicas of that version the search for crashes lets start now. */
+    int startsOfSuspect(String version) {
+        return switch (trackRecord.restraint(version).starts()) {
+            case NONE -> 0;
+            case FIRST ->
+                count(each -> each.isServing()
+                                        && !each.mustMove()
+                                        && each.flaw().isEmpty()
+                                        && each.version().equals(version))
+                                == 0
+                        ? 1
+                        : 0;
+            case ALL -> Integer.MAX_VALUE;
+        };
+    }
+
+    /** Whether older replicas must stay, since the present version may not last. */
+    boolean isInDoubt() {
+        return backoff.hasEarlyCrashes() || !restraint().equals(Restraint.NONE);
+    }
+
+    /** Takes the largest size that the hosts of its running replicas have measured. */
+    void measureHeap() {
+        double bytes = replicas(Replica::isRunning).stream()
+                .mapToDouble(each -> each.host().heapOf(id))
+                .max()
+                .orElse(0);
+        if (trackRecord.measured(bytes)) {
+            holdAnew();
+            attention.touchUnplaced();
+        }
+    }
+
     Hang hang() {
         return hang;
     }
@@ -83,6 +139,7 @@ final class DeploymentState {
         }
         older = templates().filter(known -> isInUse(known.version())).toList();
         wanted = template;
+        trackRecord.retain(version -> isInUse(version) || version.equals(template.version()));
         reconfiguration.restart();
         endTrial();
         replicas.forEach(replica -> replica.hold(reserved(templateOf(replica.version()))));
@@ -118,6 +175,10 @@ final class DeploymentState {
 
     Optional<ReplicaTrial> trial() {
         return Optional.ofNullable(trial);
+    }
+
+    Optional<ReplicaTrial> trialOf(String version) {
+        return trial().filter(each -> each.template().version().equals(version));
     }
 
     /** Null without a trial. */
@@ -178,7 +239,7 @@ final class DeploymentState {
             }
         }
         ResourceAmounts size = wanted == null ? ResourceAmounts.NONE : wanted.resources();
-        return new ReplicaTemplate(version, size, UNKNOWN_GRACE);
+        return new ReplicaTemplate(version, size, UNKNOWN_GRACE, version, wanted != null && wanted.isDedicated());
     }
 
     /** Whether it has the present version, or is about to get it, and no problem. */
@@ -218,6 +279,10 @@ final class DeploymentState {
 
     /** What a replica of that template reserves now. */
     ResourceAmounts reserved(ReplicaTemplate template) {
+        return trackRecord.withHeap(reservedAsDeclared(template));
+    }
+
+    ResourceAmounts reservedAsDeclared(ReplicaTemplate template) {
         return misfit.isEmpty() ? reservation.of(template.resources(), target) : template.resources();
     }
 
@@ -348,6 +413,7 @@ final class DeploymentState {
     void add(Replica replica) {
         replicas.add(replica);
         replica.host().add(replica);
+        replica.setNeighbours(neighbours(templateOf(replica.version())));
         replica.hold(reserved(templateOf(replica.version())));
         if (replica.isRunning()) {
             attention.routingChanged(id);
@@ -395,13 +461,18 @@ final class DeploymentState {
 
     /** Whether a move has ended: it has succeeded, or may take very long. */
     boolean isAtRest() {
-        return isSettled() || pending > 0 || !isDeployed() || !backoff.trouble().isEmpty();
+        return isSettled()
+                || pending > 0
+                || !isDeployed()
+                || isInDoubt()
+                || !backoff.trouble().isEmpty();
     }
 
     /** Whether it has exactly the replicas it should have, without problems. */
     boolean isSettled() {
         return isDeployed()
                 && replicas.size() == target()
+                && restraint().equals(Restraint.NONE)
                 && backoff.trouble().isEmpty()
                 && replicas.stream()
                         .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());

@@ -2,9 +2,11 @@ package io.swell.controller.fleet;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.crashes.Restraint;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
@@ -62,7 +64,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             List<Held> replicas,
             Map<String, String> refusedVersions,
             Map<String, Doubt> doubts,
-            Optional<HostUse> use) {
+            Optional<HostUse> use,
+            Occupancy occupancy) {
 
         public boolean isUsedUp() {
             return use.filter(HostUse::usedUp).isPresent();
@@ -110,6 +113,27 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     /**
+     * What keeps replicas from a host, beside the resources that others reserve.
+     *
+     * @param neighbours whom it takes unless it is empty
+     * @param isFull whether its heap is
+     * @param unreservedBytes offered memory that is in use though no replica reserves it
+     * @param grownBytes heap that its replicas have taken since their start, as for caches
+     */
+    public record Occupancy(Neighbours neighbours, boolean isFull, double unreservedBytes, double grownBytes) {
+
+        public static final Occupancy NONE = new Occupancy(Neighbours.ORDINARY, false, 0, 0);
+
+        static Occupancy of(Host host) {
+            double grown = host.heap()
+                    .map(heap -> (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - host.startedBytes())
+                    .orElse(0.0);
+            return new Occupancy(
+                    Neighbours.of(host.groups()), host.isFull(), host.unreservedBytes(), Math.max(0, grown));
+        }
+    }
+
+    /**
      * Replicas of a deployment have failed on a host.
      *
      * @param isAcute whether they still do, as far as is known
@@ -150,7 +174,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             boolean lacksRoom,
             boolean isStarved,
             ResourceAmounts declared,
-            boolean hasOwnReserve) {
+            boolean hasOwnReserve,
+            Neighbours neighbours) {
 
         public int missing() {
             return Math.max(0, needed - placed) + replacements;
@@ -217,22 +242,30 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         int replacements =
                 Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending;
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
-        ResourceAmounts declared = deployment.template().resources();
+        ResourceAmounts declared =
+                deployment.trackRecord().withHeap(deployment.template().resources());
+        int allowed = Math.min(
+                needed, deployment.startsOfSuspect(deployment.template().version()));
         // No node is bought for a quiet replica that no pool could hold once it is busy.
         boolean isFullSize = needed > 1 || (placed == 0 && !hosts.supply().fits(declared));
         return new Demand(
                 deployment.id(),
                 deployment.template().version(),
                 isFullSize ? declared : deployment.reserved(deployment.template()),
-                mayBeBroken ? Math.min(needed, placed - starting + 1) : needed,
+                (int) Math.min(
+                        needed, mayBeBroken ? placed - starting + Math.min(1, allowed) : (long) placed + allowed),
                 placed,
                 Math.max(fails && outdated > 0 && starting == 0 && placed >= needed ? 1 : 0, replacements),
-                outdated == 0 && !isStuck && deployment.tried() == null,
+                outdated == 0
+                        && !isStuck
+                        && deployment.tried() == null
+                        && deployment.restraint().starts() != Restraint.Starts.NONE,
                 fails,
                 deployment.pending() > 0,
                 deployment.needsOtherProcessors(hosts),
                 declared,
-                hasOwnReserve);
+                hasOwnReserve,
+                deployment.neighbours(deployment.template()));
     }
 
     private static Demand demand(DeploymentState deployment, ReplicaTrial trial) {
@@ -242,7 +275,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.id(),
                 tried.version(),
                 deployment.reserved(tried),
-                trial.replicas(),
+                trial.trouble().isEmpty() ? trial.replicas() : 0,
                 placed,
                 0,
                 false,
@@ -250,7 +283,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 false,
                 false,
                 tried.resources(),
-                false);
+                false,
+                deployment.neighbours(tried));
     }
 
     private static HostState state(Host host, Kind kind, Map<String, Doubt> doubts) {
@@ -271,6 +305,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 held,
                 Hosts.refusedBy(host),
                 doubts,
-                Optional.ofNullable(host.use()));
+                Optional.ofNullable(host.use()),
+                Occupancy.of(host));
     }
 }

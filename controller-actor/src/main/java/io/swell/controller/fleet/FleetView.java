@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.id.ProcessId;
 import java.util.Collections;
@@ -52,10 +53,15 @@ public record FleetView(
 
     static DeploymentHealth health(DeploymentState deployment, long now) {
         boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
-        if (!deployment.misfit().isEmpty() || deployment.backoff().isUnhealthy(lacking)) {
+        if (!deployment.misfit().isEmpty()
+                || deployment.restraint().standing() == Restraint.Standing.BLAMED
+                || deployment.backoff().isUnhealthy(lacking)) {
             return DeploymentHealth.UNHEALTHY;
         }
-        if (!slowStarts(deployment, now).isEmpty() || !flawed(deployment).isEmpty() || deployment.pending() > 0) {
+        if (!slowStarts(deployment, now).isEmpty()
+                || !flawed(deployment).isEmpty()
+                || deployment.pending() > 0
+                || isSuspected(deployment)) {
             return DeploymentHealth.DEGRADED;
         }
         return outdated(deployment) > 0 ? DeploymentHealth.UPDATING : DeploymentHealth.HEALTHY;
@@ -69,6 +75,9 @@ public record FleetView(
 
     private static String detail(DeploymentState deployment, long now) {
         return joined(
+                deployment.restraint().finding(),
+                deployment.restraint().measure(),
+                leak(deployment),
                 deployment.backoff().trouble(),
                 update(deployment),
                 replacing(deployment),
@@ -76,6 +85,34 @@ public record FleetView(
                 leaving(deployment),
                 pending(deployment),
                 forgone(deployment));
+    }
+
+    /** Whether it may be what crashes nodes, or what leaks on one. */
+    static boolean isSuspected(DeploymentState deployment) {
+        return !deployment.restraint().equals(Restraint.NONE) || deployment.count(FleetView::mayLeak) > 0;
+    }
+
+    private static boolean mayLeak(Replica replica) {
+        return replica.isRunning() && !replica.host().node().leak().isEmpty();
+    }
+
+    private static String leak(DeploymentState deployment) {
+        return deployment.replicas(FleetView::mayLeak).stream()
+                .findFirst()
+                .map(Replica::host)
+                .map(host -> {
+                    long others = host.replicas().stream()
+                                    .map(each -> each.id().deployment())
+                                    .distinct()
+                                    .count()
+                            - 1;
+                    return "may leak: on %s, %s, %s"
+                            .formatted(
+                                    host.id().address(),
+                                    others == 0 ? "where it runs alone" : "which it shares with " + others + " more",
+                                    host.node().leak());
+                })
+                .orElse("");
     }
 
     private static String forgone(DeploymentState deployment) {

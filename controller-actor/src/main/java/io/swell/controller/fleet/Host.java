@@ -3,17 +3,21 @@ package io.swell.controller.fleet;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
+import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,7 @@ final class Host {
     private boolean reachable;
     private long sequence = HostChanges.EVERYTHING;
     private @Nullable Map<String, Double> free;
+    private @Nullable Set<Neighbours> groups;
     /** By version, why none of its replicas can start here. Most hosts share an empty map, to save memory. */
     private Map<String, String> unable = Map.of();
 
@@ -65,8 +70,8 @@ final class Host {
         if (isNews) {
             leaving = changes.leaving();
             resources = changes.resources();
-            recount();
         }
+        recount();
         return isNews;
     }
 
@@ -237,6 +242,71 @@ final class Host {
 
     void recount() {
         free = null;
+        groups = null;
+    }
+
+    /** Those of its replicas. */
+    Set<Neighbours> groups() {
+        if (groups == null) {
+            groups = new HashSet<>(2);
+            for (Replica replica : replicas.values()) {
+                groups.add(replica.neighbours());
+            }
+        }
+        return groups;
+    }
+
+    /** Whether a replica of that deployment and group may join those that are here. An update may change {@code dedicated-nodes} in place. */
+    boolean admits(DeploymentId deployment, Neighbours group) {
+        return replicas.isEmpty()
+                || Neighbours.of(groups()).equals(group)
+                || ((group.isDedicated() || Neighbours.of(groups()).isDedicated())
+                        && replicas.keySet().stream()
+                                .allMatch(each -> each.deployment().equals(deployment)));
+    }
+
+    /** Empty unless it measures its heap and offers memory. */
+    Optional<HostHeap> heap() {
+        return node().heap().filter(any -> Packing.memory(resources) > 0);
+    }
+
+    boolean isMeasuring() {
+        return heap().filter(HostHeap::measuring).isPresent();
+    }
+
+    /** The heap that a replica of the deployment took here, in bytes. What runs here must also fit on another such node. */
+    double heapOf(DeploymentId deployment) {
+        return Math.min(
+                Packing.memory(resources),
+                heap().map(heap -> heap.bytesOf(deployment)).orElse(0.0));
+    }
+
+    /** Bytes of the heap that further replicas may take. Unlimited while none runs, since a new node would have no more. */
+    double spareHeap() {
+        return heap().filter(any -> replicas.values().stream().anyMatch(each -> !each.isStarting()))
+                .map(HostHeap::spareBytes)
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    boolean isFull() {
+        return spareHeap() <= 0;
+    }
+
+    /** The memory that its started replicas reserve. */
+    double startedBytes() {
+        return replicas.values().stream()
+                .filter(each -> !each.isStarting())
+                .mapToDouble(each -> Packing.memory(each.held()))
+                .sum();
+    }
+
+    /** Offered memory that is in use though no replica reserves it. An offer above the heap's size includes native memory, which is not measured. */
+    double unreservedBytes() {
+        double offered = Packing.memory(resources);
+        return heap().filter(heap -> offered <= (heap.maxMib() + 1.0) * HostHeap.MIB)
+                        .isEmpty()
+                ? 0
+                : Math.max(0, offered - startedBytes() - spareHeap());
     }
 
     double free(String name) {
@@ -263,12 +333,13 @@ final class Host {
 
     /** @param released resources that would be free in addition */
     boolean hasRoomFor(ResourceAmounts need, Map<String, Double> released) {
-        return need.amounts().entrySet().stream()
-                .allMatch(amount -> Packing.roomFor(
-                                amount.getValue(),
-                                free(amount.getKey()) + released.getOrDefault(amount.getKey(), 0.0),
-                                resources.amounts().getOrDefault(amount.getKey(), 0.0))
-                        >= 1);
+        return !isFull()
+                && need.amounts().entrySet().stream()
+                        .allMatch(amount -> Packing.roomFor(
+                                        amount.getValue(),
+                                        free(amount.getKey()) + released.getOrDefault(amount.getKey(), 0.0),
+                                        resources.amounts().getOrDefault(amount.getKey(), 0.0))
+                                >= 1);
     }
 
     /** How many replicas with this need would fit, with a fraction. If they need nothing, an emptier host has more room. */
@@ -285,6 +356,7 @@ final class Host {
         for (Replica replica : replicas.values()) {
             replica.held().amounts().forEach((name, amount) -> amounts.merge(name, -amount, Double::sum));
         }
+        amounts.computeIfPresent(Packing.MEMORY, (name, bytes) -> bytes - unreservedBytes());
         return amounts;
     }
 }

@@ -16,7 +16,7 @@ package io.swell.controller.fleet;
  *   <li>in a pool the fullest, so that others can go; outside the one with the fewest replicas of the deployment, then the emptiest
  * </ol>
  *
- * @param failures recent failed or long starts of the deployment there
+ * @param failures recent failed or long starts of the deployment there, and how much a crash there would cost
  * @param takesRoom whether the replica declares resources. If not, it is spread, since all would fit on one node
  * @param replicas of the deployment on this host
  * @param room how many such replicas would fit, with a fraction

@@ -43,6 +43,7 @@ final class Hosts {
     private @Nullable Set<ProcessId> expected;
 
     private boolean complete;
+    private @Nullable ProcessId controller;
 
     /** @param settledAtMicros missing hosts are not waited for after this time */
     Hosts(long settledAtMicros) {
@@ -91,6 +92,15 @@ final class Hosts {
     /** To be called before the process reports. */
     void mayRunController(ProcessId process) {
         mayRunController.add(process);
+    }
+
+    void runsController(ProcessId process) {
+        controller = process;
+    }
+
+    /** What the cluster loses with that process: 2 for the controller, 1 for a node that may run it, or 0. */
+    int stake(ProcessId process) {
+        return process.equals(controller) ? 2 : mayRunController.contains(process) ? 1 : 0;
     }
 
     Kind kindOf(Host host) {

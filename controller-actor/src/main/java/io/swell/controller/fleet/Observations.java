@@ -5,8 +5,10 @@ import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -56,6 +58,7 @@ final class Observations {
         replica.setCycle(observed.cycle());
         boolean hasOtherWarmth = replica.setWarming(observed.isWarming());
         if (replica.setConfiguration(observed.version(), observed.isReconfigurable()) || hasOtherWarmth) {
+            deployment.regroup();
             attention.touch(deployment.id());
             attention.routingChanged(deployment.id());
         }
@@ -67,6 +70,36 @@ final class Observations {
         }
         if (observed.phase() == ReplicaPhase.RUNNING && replica.setFlaw(observed.detail())) {
             flawChanged(deployment, replica, now);
+        }
+    }
+
+    /**
+     * Notes which versions have run, and their sizes, once the host has measured them.
+     *
+     * @param isHeapNews whether the heap differs from that of the host's last report
+     */
+    void measure(Host host, HostChanges changes, boolean isHeapNews, long now) {
+        Stream<Replica> replicas = isHeapNews
+                ? host.replicas().stream()
+                : changes.changed().stream()
+                        .map(each -> host.find(each.replica()))
+                        .filter(Objects::nonNull);
+        Set<DeploymentState> measured = new LinkedHashSet<>();
+        replicas.filter(replica -> replica.isRunning()
+                        && (!host.isMeasuring() || host.heapOf(replica.id().deployment()) > 0))
+                .forEach(replica -> {
+                    DeploymentState deployment = deployments.apply(replica.id().deployment());
+                    if (!deployment.trackRecord().hasRun(replica.version())) {
+                        deployment.trackRecord().ran(replica.version(), false, now);
+                        attention.touch(deployment.id());
+                    }
+                    measured.add(deployment);
+                });
+        if (host.heap().isPresent()) {
+            measured.forEach(DeploymentState::measureHeap);
+        }
+        if (isHeapNews) {
+            attention.touchUnplaced();
         }
     }
 
@@ -100,6 +133,9 @@ final class Observations {
         ReplicaLife life = ReplicaLife.adopted(observed, now, now - timing.stableMicros(), deadline);
         Replica replica = new Replica(observed.replica(), observed.version(), host, reconciler.nextNumber(), now, life);
         deployment.add(replica);
+        if (replica.isRunning()) {
+            deployment.trackRecord().ran(replica.version(), true, now);
+        }
         if (observed.phase() == ReplicaPhase.START_FAILED && counts(deployment, replica)) {
             attention.routingChanged(deployment.id());
             deployment.backoff().startFailed(replica, observed.detail(), now);

@@ -30,7 +30,7 @@ final class OrderBook {
         if (now < deployment.backoff().notBeforeMicros()) {
             next = Math.min(next, deployment.backoff().notBeforeMicros());
         }
-        for (Replica replica : deployment.replicas()) {
+        for (Replica replica : deployment.replicas(each -> !each.isQueued())) {
             if (replica.life().orderDueMicros() <= now && replica.host().isReachable()) {
                 order(deployment, replica);
                 deployment.move(replica, replica.life().orderSent(Micros.after(now, orderTimeoutMicros)));

@@ -6,6 +6,8 @@ import java.util.TreeMap;
 /** Calculates how many replicas fit on a node, for {@link Placement} and for the node planner. */
 public final class Packing {
 
+    public static final String MEMORY = "memory";
+
     /** Amounts closer than this, relative to what the node has, are equal: ten times 0.1 fits into 1. */
     private static final double TOLERANCE = 1e-9;
 
@@ -25,8 +27,12 @@ public final class Packing {
     public static int scarceKinds(ResourceAmounts resources) {
         int kinds = 0;
         for (String name : resources.amounts().keySet()) {
-            kinds += name.equals("cpu") || name.equals("memory") ? 0 : 1;
+            kinds += name.equals("cpu") || name.equals(MEMORY) ? 0 : 1;
         }
         return kinds;
+    }
+
+    static double memory(ResourceAmounts resources) {
+        return resources.amounts().getOrDefault(MEMORY, 0.0);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ final class Placement {
     private final Map<ProcessId, Integer> replicas = new HashMap<>();
     private final Map<String, Integer> inZones = new HashMap<>();
     private final ToIntFunction<ProcessId> failuresOn;
+    private Predicate<Host> isAllowed = any -> true;
 
     Placement(
             Collection<Host> hosts,
@@ -33,8 +35,15 @@ final class Placement {
                 .sorted(Comparator.comparing(Host::id))
                 .toList();
         this.need = need;
+
         placed.forEach(replica -> count(replica.host()));
         this.failuresOn = failuresOn;
+    }
+
+    /** Tested at each choice, since other deployments are placed in between. */
+    Placement among(Predicate<Host> allowed) {
+        isAllowed = allowed;
+        return this;
     }
 
     private void count(Host host) {
@@ -66,7 +75,7 @@ final class Placement {
         Host best = null;
         HostRank bestRank = null;
         for (Host host : candidates) {
-            if (host.hasRoomFor(need)) {
+            if (host.hasRoomFor(need) && isAllowed.test(host)) {
                 if (host.id().equals(reserved)) {
                     best = host;
                     break;
@@ -88,6 +97,12 @@ final class Placement {
         if (candidates.isEmpty()) {
             return "no host takes replicas now";
         }
+        if (candidates.stream().noneMatch(isAllowed)) {
+            return "all hosts are kept for other deployments";
+        }
+        if (candidates.stream().filter(isAllowed).allMatch(Host::isFull)) {
+            return "the heap of every host is full";
+        }
         Map<String, Double> wanted = new TreeMap<>(need.amounts());
         Map<String, Double> missing = new TreeMap<>(wanted);
         missing.entrySet().removeIf(amount -> mostFree(amount.getKey()) >= amount.getValue());
@@ -100,7 +115,11 @@ final class Placement {
     }
 
     private double mostFree(String name) {
-        return candidates.stream().mapToDouble(host -> host.free(name)).max().orElse(0);
+        return candidates.stream()
+                .filter(isAllowed)
+                .mapToDouble(host -> host.free(name))
+                .max()
+                .orElse(0);
     }
 
     static String words(Map<String, Double> amounts) {

@@ -53,6 +53,7 @@ final class Reconfiguration {
         }
         boolean isThere = deployment.replicas().contains(present);
         hasFailed |= isThere && deployment.isOlder(present) && (!present.isReconfigurable() || now >= limitMicros);
+        hasFailed |= !isThere && present.isRunning(); // its node was lost, perhaps to this configuration
         if (!isThere || !awaits(present, deployment)) {
             end();
         }

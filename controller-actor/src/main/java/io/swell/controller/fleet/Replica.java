@@ -16,7 +16,9 @@ final class Replica {
     private String version;
     private final Host host;
     private final long number;
-    private final long knownSinceMicros;
+    private long knownSinceMicros;
+    private boolean isQueued;
+    private Neighbours neighbours = Neighbours.ORDINARY;
     private ReplicaLife life;
     private ResourceAmounts held = ResourceAmounts.NONE;
     private long shownInSequence;
@@ -77,6 +79,30 @@ final class Replica {
 
     long knownSinceMicros() {
         return knownSinceMicros;
+    }
+
+    /** Whether its start waits in {@link StartLines}, so that its host does not know it. */
+    boolean isQueued() {
+        return isQueued;
+    }
+
+    void queue() {
+        isQueued = true;
+    }
+
+    /** Its start begins now. */
+    void release(long now) {
+        isQueued = false;
+        knownSinceMicros = now;
+    }
+
+    Neighbours neighbours() {
+        return neighbours;
+    }
+
+    void setNeighbours(Neighbours group) {
+        neighbours = group;
+        host.recount();
     }
 
     ReplicaLife life() {
@@ -147,6 +173,7 @@ final class Replica {
     /** To be called by its deployment only, which tracks the replicas that can be routed to. */
     void moveTo(ReplicaLife next) {
         life = next;
+        host.recount();
     }
 
     /** Sets its address, and returns whether that changed. */
@@ -257,7 +284,7 @@ final class Replica {
 
         /** From when on the replica's start is one of these, if it has not ended. */
         long fromMicros(Replica replica) {
-            return Micros.after(replica.knownSinceMicros(), afterMicros);
+            return replica.isQueued ? Micros.NEVER : Micros.after(replica.knownSinceMicros(), afterMicros);
         }
     }
 }

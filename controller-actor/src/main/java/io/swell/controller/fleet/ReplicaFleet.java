@@ -9,6 +9,7 @@ import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
+import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +44,8 @@ public final class ReplicaFleet {
     private final Map<DeploymentId, DeploymentState> deployments = new HashMap<>();
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
+    private final Quarantine quarantine = new Quarantine(deployments, attention);
+    private final StartLines lines = new StartLines(this::state, attention);
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
     private final Observations observations;
@@ -68,8 +72,19 @@ public final class ReplicaFleet {
         this.random = random;
         this.latestMicros = nowMicros;
         this.hosts = new Hosts(Micros.after(nowMicros, Micros.of(settle)));
-        this.reconciler = new DeploymentReconciler(hosts, timing, suffixes);
+        this.reconciler = new DeploymentReconciler(hosts, lines, timing, suffixes);
+        reconciler.setStartOneFirst(settings.startOneFirst());
         this.observations = new Observations(this::state, reconciler, timing, attention);
+    }
+
+    /** Keeps deployments apart that may crash nodes. */
+    public Quarantine quarantine() {
+        return quarantine;
+    }
+
+    /** Turns {@code start-one-first} off, for a simulation of code that has long been running. */
+    public void skipFirstStarts() {
+        reconciler.setStartOneFirst(false);
     }
 
     /** A template of another version starts a rolling update. */
@@ -183,6 +198,11 @@ public final class ReplicaFleet {
         hosts.setSupply(pools);
     }
 
+    /** Names this controller's process, which first starts avoid. */
+    public void runsController(ProcessId process) {
+        hosts.runsController(process);
+    }
+
     /** Notes a process that is never removed, before it reports. */
     public void mayRunController(ProcessId process) {
         hosts.mayRunController(process);
@@ -282,8 +302,11 @@ public final class ReplicaFleet {
             spreading.hostsChanged(latestMicros);
         }
         Host host = hosts.reported(changes.host());
+        Optional<HostHeap> heap = host.heap();
         boolean isNews = host.accept(changes);
+        quarantine.reported(host, latestMicros);
         observations.fold(host, changes, latestMicros);
+        observations.measure(host, changes, !heap.equals(host.heap()), latestMicros);
         if (isNews) {
             hostNews++;
             boolean isRemovable = hosts.kindOf(host) == Kind.PLAIN
@@ -295,6 +318,7 @@ public final class ReplicaFleet {
         }
         if (hasJoined) {
             host.setJoined(latestMicros);
+            quarantine.joined(host, hosts.members() == 1, latestMicros);
             retryOn(host);
         }
         settle();
@@ -342,12 +366,13 @@ public final class ReplicaFleet {
         reachabilityChanged(hosts.setReachable(process, true));
     }
 
-    /** The host was removed from the cluster. Its lost replicas do not count as failures. */
+    /** The host was removed from the cluster. Its lost replicas do not count as failures, but may become suspects. */
     public void hostGone(ProcessId process, long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
         Host host = hosts.remove(process);
         hostNews++;
         if (host != null) {
+            quarantine.gone(host, latestMicros);
             if (host.isKept()) {
                 spreading.hostsChanged(latestMicros); // its pool has reached its minimum
             }
@@ -378,7 +403,8 @@ public final class ReplicaFleet {
             }
             reconciler.startMissing(changed, latestMicros);
             changed.forEach(deployment -> finish(deployment, orders));
-        } while (spread());
+            lines.advance(latestMicros);
+        } while (spread() || !attention.isEmpty());
         return orders.all();
     }
 
@@ -428,6 +454,7 @@ public final class ReplicaFleet {
     /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
         long due = Math.min(spreading.dueMicros(), hosts.settledAtMicros());
+        due = Math.min(due, Math.min(lines.dueMicros(latestMicros), began ? quarantine.dueMicros() : Micros.NEVER));
         return attention.isEmpty() ? Math.min(attention.dueMicros(), due) : latestMicros;
     }
 
@@ -506,6 +533,12 @@ public final class ReplicaFleet {
         return state == null || FleetView.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
+    /** Whether the deployment may be what crashes nodes, or what leaks on one. */
+    public boolean isSuspected(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state != null && FleetView.isSuspected(state);
+    }
+
     /** The replicas that a deployment should have, without those that were {@link #forgoUnneeded given up}. */
     public int target(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
@@ -556,6 +589,9 @@ public final class ReplicaFleet {
         if (!began && hosts.isComplete(latestMicros)) {
             began = true;
             new TreeSet<>(deployments.keySet()).forEach(attention::touch);
+        }
+        if (began) {
+            quarantine.review(latestMicros);
         }
     }
 

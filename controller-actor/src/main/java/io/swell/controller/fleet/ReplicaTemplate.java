@@ -10,9 +10,10 @@ import java.time.Duration;
  * @param resources of its host that each replica uses, until the host no longer reports it
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
  * @param code equal for versions that differ only in their {@code handler-config}
+ * @param isDedicated whether its replicas share no node with other deployments
  */
 public record ReplicaTemplate(
-        String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code) {
+        String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code, boolean isDedicated) {
 
     public ReplicaTemplate {
         if (version.isBlank()) {
@@ -26,6 +27,6 @@ public record ReplicaTemplate(
 
     /** A template that shares its code with no other version. */
     public ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout) {
-        this(version, resources, gracefulShutdownTimeout, version);
+        this(version, resources, gracefulShutdownTimeout, version, false);
     }
 }

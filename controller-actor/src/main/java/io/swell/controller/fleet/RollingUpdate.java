@@ -33,9 +33,14 @@ final class RollingUpdate {
         return census.target() + surge + Math.min(surge, census.stuck());
     }
 
-    /** When an update stops waiting for the next start that does not end; never without one. */
+    /** When an update or a first start stops waiting for the next start that does not end; never without one. */
     static long nextStuckMicros(DeploymentState deployment, long now) {
         return deployment.count(isOutdated(deployment)) == 0
+                        && (!deployment.isDeployed()
+                                || deployment.placed() >= deployment.target()
+                                || deployment
+                                        .trackRecord()
+                                        .hasRun(deployment.template().version()))
                 ? Micros.NEVER
                 : deployment.replicas(replica -> replica.isStarting() && !LongStart.STUCK.is(replica, now)).stream()
                         .mapToLong(LongStart.STUCK::fromMicros)
@@ -71,7 +76,7 @@ final class RollingUpdate {
                         && deployment.isOlder(replica)
                         && replica.flaw().isEmpty())
                 > 0;
-        int replacing = isUpdate ? replacing(deployment, census) : census.ready();
+        int replacing = isUpdate && deployment.isInDoubt() ? 0 : census.ready();
         return Math.min(census.outdated(), replacing + census.outdated() - census.target());
     }
 
@@ -145,6 +150,7 @@ final class RollingUpdate {
         }
         return hosts.all().stream()
                 .filter(host -> host.takesReplicas(deployment.template().version()))
+                .filter(host -> host.admits(deployment.id(), deployment.neighbours(deployment.template())))
                 .map(host -> sacrificeOn(host, candidates, deployment.reserved(deployment.template())))
                 .filter(sacrifice -> !sacrifice.isEmpty())
                 .sorted(Comparator.<List<Replica>>comparingInt(List::size)
@@ -188,7 +194,7 @@ final class RollingUpdate {
     }
 
     private static boolean isUnsettled(DeploymentState deployment) {
-        return deployment.backoff().hasEarlyCrashes() || deployment.count(replica -> !replica.isRunning()) > 0;
+        return deployment.isInDoubt() || deployment.count(replica -> !replica.isRunning()) > 0;
     }
 
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {

@@ -22,6 +22,7 @@ import io.swell.controller.nodes.planning.NodeExchange;
 import io.swell.controller.nodes.planning.Removals;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.SpareRoom;
+import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -137,6 +138,10 @@ public final class NodePlanner implements NodeSupply {
     /** Takes in the answer to a {@link NodeCommand.Call}. A plan should follow at once. */
     public void answered(ProviderAnswer answer, long now) {
         requireNonNull(pools.get(answer.pool())).line.answered(answer, now);
+    }
+
+    List<NodeListing.Exit> takeCrashes(String pool) {
+        return requireNonNull(pools.get(pool)).roster.takeCrashes();
     }
 
     /**

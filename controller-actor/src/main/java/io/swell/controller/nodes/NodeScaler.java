@@ -14,6 +14,7 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.nodes.planning.NodeDemand;
+import io.swell.provider.NodeListing;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
@@ -105,6 +106,10 @@ public final class NodeScaler {
 
     public void answered(ProviderAnswer answer, long nowMicros) {
         planner.answered(answer, nowMicros);
+        for (NodeListing.Exit exit : planner.takeCrashes(answer.pool())) {
+            String evidence = exit.isOutOfMemory() ? "OOMKilled" : "exit code " + exit.code();
+            fleet.quarantine().crashed(answer.pool(), exit.node(), evidence, nowMicros);
+        }
         dueMicros = nowMicros;
     }
 

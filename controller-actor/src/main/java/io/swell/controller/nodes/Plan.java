@@ -117,6 +117,11 @@ record Plan(
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
             troubles.add(pool.roster.orders.areStuck() ? "the provider does not launch the requested nodes" : "");
         }
+        pool.hosts().stream()
+                .filter(host -> host.serves() && !host.node().leak().isEmpty())
+                .limit(MOST_NAMED)
+                .forEach(host -> troubles.add(
+                        "on node " + host.node().id() + ", " + host.node().leak()));
         troubles.add(unmatched(pool));
         troubles.add(blockade(pool));
         pool.line

@@ -82,7 +82,7 @@ class ReconfigurationTest {
     }
 
     private void deploy(String version, String code) {
-        scene.fleet.deploy(ID, new ReplicaTemplate(version, Scene.cpu(1), Duration.ofSeconds(20), code));
+        scene.fleet.deploy(ID, new ReplicaTemplate(version, Scene.cpu(1), Duration.ofSeconds(20), code, false));
     }
 
     private void report(ReplicaId replica, String version, boolean isReconfigurable) {

@@ -36,7 +36,8 @@ final class Scene {
             Duration.ofSeconds(16),
             3,
             Duration.ofMillis(100),
-            "dispatcher");
+            "dispatcher",
+            false);
 
     final Map<String, FakeHost> hosts = new LinkedHashMap<>();
     /** Every order of the last {@link #plan}. */

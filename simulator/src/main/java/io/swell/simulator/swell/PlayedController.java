@@ -95,6 +95,7 @@ final class PlayedController {
         this.autoscaler = new Autoscaler(settings.controller(), () -> 0);
         this.fleet = new ReplicaFleet(
                 settings.controller(), Duration.ZERO, () -> "r" + ++platform.replicasNamed, platform.random, 0);
+        fleet.skipFirstStarts();
         this.scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, 0);
         deployments.forEach((id, played) -> {
             PlayedDeployment.deploy(autoscaler, played.config, played.hasCpu);

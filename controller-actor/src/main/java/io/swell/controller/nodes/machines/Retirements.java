@@ -139,6 +139,9 @@ public final class Retirements {
         if (whyUseless != null && !host.serves()) {
             return Optional.of(whyUseless);
         }
+        if (!host.node().leak().isEmpty()) {
+            return Optional.of(host.node().leak());
+        }
         return host.doubts().values().stream()
                 .filter(doubt -> doubt.isNodesFault() && pool.mayEmpty(host))
                 .findFirst()

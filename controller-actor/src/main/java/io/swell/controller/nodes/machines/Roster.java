@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -85,6 +86,9 @@ public final class Roster {
         private boolean isShared;
         /** Whether a member that has not reported, or a stranger, may run on it. */
         private boolean isSpared;
+
+        /** Whether its process has crashed with replicas in it, which says nothing of the next node. */
+        private boolean crashedWithReplicas;
 
         private long presumedMicros;
         /** Since when it has waited for the provider to end it. */
@@ -198,6 +202,8 @@ public final class Roster {
     private final Map<String, Entry> entries = new TreeMap<>();
 
     private final List<FailedStart> failedStarts = new ArrayList<>();
+    private final List<NodeListing.Exit> crashes = new ArrayList<>();
+    private Set<NodeListing.Exit> knownExits = Set.of();
 
     private long timeoutMicros;
     private long lastJoinedMicros = Long.MIN_VALUE;
@@ -224,6 +230,7 @@ public final class Roster {
     void listed(NodeListing listing, long now) {
         Map<String, NodeListing.Node> present = new HashMap<>();
         listing.nodes().forEach(node -> present.put(node.id(), node));
+        noteExits(listing);
         Entry vanished = null;
         for (Entry entry : List.copyOf(entries.values())) {
             NodeListing.Node node = present.get(entry.id());
@@ -250,6 +257,26 @@ public final class Roster {
             }
         }
         wasListed = true;
+    }
+
+    /** The exits in the first listing may be of any age, and are passed over. */
+    private void noteExits(NodeListing listing) {
+        for (NodeListing.Exit exit : listing.exits()) {
+            Entry entry = entries.get(exit.node());
+            if (entry != null && entry.stage != Stage.ORDERED && exit.isCrash() && !knownExits.contains(exit)) {
+                entry.crashedWithReplicas |=
+                        entry.host != null && !entry.host.replicas().isEmpty();
+                crashes.add(exit);
+            }
+        }
+        knownExits = Set.copyOf(listing.exits());
+    }
+
+    /** The crashes of members that the provider has reported since the last call. */
+    public List<NodeListing.Exit> takeCrashes() {
+        List<NodeListing.Exit> taken = List.copyOf(crashes);
+        crashes.clear();
+        return taken;
     }
 
     private void take(NodeListing.Node node, long now) {
@@ -338,10 +365,13 @@ public final class Roster {
 
     private void lost(Entry entry, long now) {
         if (entry.stage == Stage.JOINED && entry.origin == Origin.OWN_ON_TRIAL && !entry.isGoing()) {
-            failed(
-                    entry.id(),
-                    "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined",
-                    now);
+            String why =
+                    "node " + entry.id() + " was lost " + Times.words(now - entry.sinceMicros) + " after it had joined";
+            failedStarts.add(new FailedStart(
+                    entry.id(), why)); // a roll stops either way: the replicas may have crashed on its new code
+            if (!entry.crashedWithReplicas) {
+                backoff.failed(why, now);
+            }
         }
     }
 

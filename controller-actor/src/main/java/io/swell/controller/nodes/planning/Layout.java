@@ -142,9 +142,7 @@ public final class Layout {
         for (HostState host : fleet.hosts()) {
             Pool pool = pools.get(host.node().pool());
             Room room = new Room(shapes, host.resources(), host, pool);
-            for (Held replica : host.replicas()) {
-                room.take(shapes.of(replica.resources()), 1);
-            }
+
             all.add(room);
             if (host.reachable() && (pool == null || !pool.isGoing(host))) {
                 if (host.phase() == Phase.OPEN) {
@@ -240,7 +238,7 @@ public final class Layout {
         for (Demand demand : deployments) {
             if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
                 Alike kind = new Alike(
-                        shapes.of(demand.resources()),
+                        shapes.of(demand),
                         rejected.contains(demand.version()) ? demand.version() : "",
                         demand.isStarved());
                 groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
@@ -468,7 +466,7 @@ public final class Layout {
     /** The shapes of all replicas that could be asked for. */
     public Set<Shape> shapesInUse() {
         Set<Shape> used = new HashSet<>();
-        demands.values().forEach(demand -> used.add(shapes.of(demand.resources())));
+        demands.values().forEach(demand -> used.add(shapes.of(demand)));
         return used;
     }
 }

@@ -81,6 +81,7 @@ public record NodeDemand(int present, int wanted) {
                         .toList(),
                 host.refusedVersions(),
                 Map.of(),
-                host.use());
+                host.use(),
+                host.occupancy());
     }
 }

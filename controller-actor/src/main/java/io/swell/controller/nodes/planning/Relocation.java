@@ -76,7 +76,7 @@ final class Relocation {
             obstacle = Optional.of(new StayReason(Cause.UNSETTLED_REPLICAS, deployment));
             return;
         }
-        Shape shape = layout.shapes.of(demand.resources());
+        Shape shape = layout.shapes.of(demand);
         if (shape.isNothing() && purpose == Purpose.SAVING) {
             obstacle = Optional.of(new StayReason(Cause.NO_RESOURCES, deployment));
         }
@@ -203,10 +203,23 @@ final class Relocation {
             return false;
         }
         if (purpose == Purpose.SAVING) {
-            return mover.cpu() <= room.spareCpu() && !wastesScarce(room, mover);
+            return mover.cpu() <= room.spareCpu() && hasHeapFor(room, mover) && !wastesScarce(room, mover);
         }
         // Replicas without resources would all fit on one node, so those of each node get an empty one.
         return !mover.shape().isNothing() || room.host == null || !room.host.serves();
+    }
+
+    /** What a node's replicas have taken since their start may be this one's, unless its deployment has that on both nodes. */
+    private boolean hasHeapFor(Room room, Mover mover) {
+        double grown = mover.from().member().occupancy().grownBytes();
+        return grown == 0
+                || room.host == null
+                || room.host
+                        .node()
+                        .heap()
+                        .filter(heap -> heap.spareBytes() < grown)
+                        .isEmpty()
+                || layout.spread().of(mover.deployment()).on(room) > 0;
     }
 
     /** A plain replica would keep a GPU node after the last replica that needs it has gone. */
@@ -223,7 +236,7 @@ final class Relocation {
     private Cause whyNoRoom(Mover mover, List<Room> rooms) {
         List<Room> fitting = rooms.stream()
                 .filter(room -> room != mover.from() && room.roomFor(mover.shape()) >= 1)
-                .filter(room -> !room.doubts(mover.version()))
+                .filter(room -> !room.doubts(mover.version()) && hasHeapFor(room, mover))
                 .toList();
         if (fitting.isEmpty()) {
             return Cause.NO_ROOM;

@@ -2,10 +2,14 @@ package io.swell.controller.nodes.planning;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.FleetSnapshot.Occupancy;
 import io.swell.controller.fleet.HostRank;
 import io.swell.controller.fleet.HostRank.Tenure;
+import io.swell.controller.fleet.Neighbours;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
@@ -36,7 +40,10 @@ public final class Room {
         private final double[] amounts;
         private final int scarceKinds;
 
-        private Shape(int[] kinds, double[] amounts, int scarceKinds) {
+        private final Neighbours neighbours;
+
+        private Shape(int[] kinds, double[] amounts, int scarceKinds, Neighbours neighbours) {
+            this.neighbours = neighbours;
             this.kinds = kinds;
             this.amounts = amounts;
             this.scarceKinds = scarceKinds;
@@ -56,6 +63,7 @@ public final class Room {
 
         private final Map<String, Integer> positions = new HashMap<>();
         private final Map<ResourceAmounts, Shape> known = new HashMap<>();
+        private final Map<Map.Entry<Shape, Neighbours>, Shape> apart = new HashMap<>();
         /** Saves hashing the amounts again for each replica. */
         private final IdentityHashMap<ResourceAmounts, Shape> seen = new IdentityHashMap<>();
 
@@ -68,6 +76,20 @@ public final class Room {
             return shape;
         }
 
+        /** Of one replica, which fits only beside its neighbours. */
+        Shape of(Demand demand) {
+            return of(demand.resources(), demand.neighbours());
+        }
+
+        Shape of(ResourceAmounts resources, Neighbours neighbours) {
+            Shape plain = of(resources);
+            return neighbours.equals(Neighbours.ORDINARY)
+                    ? plain
+                    : apart.computeIfAbsent(
+                            Map.entry(plain, neighbours),
+                            first -> new Shape(plain.kinds, plain.amounts, plain.scarceKinds, neighbours));
+        }
+
         private Shape create(ResourceAmounts resources) {
             int[] kinds = new int[resources.amounts().size()];
             double[] amounts = new double[kinds.length];
@@ -76,7 +98,7 @@ public final class Room {
                 kinds[next] = positions.computeIfAbsent(amount.getKey(), name -> positions.size());
                 amounts[next++] = amount.getValue();
             }
-            return new Shape(kinds, amounts, Packing.scarceKinds(resources));
+            return new Shape(kinds, amounts, Packing.scarceKinds(resources), Neighbours.ORDINARY);
         }
     }
 
@@ -123,6 +145,9 @@ public final class Room {
     private final int scarceKinds;
     private final double[] size;
     private final double[] free;
+    private final boolean isFull;
+    private Neighbours neighbours;
+    private long replicas;
 
     Room(Shapes shapes, ResourceAmounts offered, @Nullable HostState host, @Nullable Pool pool) {
         Shape resources = shapes.of(offered);
@@ -148,10 +173,22 @@ public final class Room {
             size[resources.kinds[i]] = resources.amounts[i];
         }
         this.free = size.clone();
+        Occupancy occupancy = host == null ? Occupancy.NONE : host.occupancy();
+        for (Held replica : host == null ? List.<Held>of() : host.replicas()) {
+            take(shapes.of(replica.resources()), 1);
+        }
+        if (occupancy.unreservedBytes() > 0) {
+            take(shapes.of(new ResourceAmounts(Map.of(Packing.MEMORY, occupancy.unreservedBytes()))), 1);
+        }
+        this.isFull = occupancy.isFull();
+        this.neighbours = occupancy.neighbours();
     }
 
     /** How many such replicas fit, with a fraction. */
     public double roomFor(Shape need) {
+        if (isFull || (replicas > 0 && !neighbours.equals(need.neighbours))) {
+            return 0;
+        }
         double room = Integer.MAX_VALUE;
         for (int i = 0; i < need.kinds.length; i++) {
             int kind = need.kinds[i];
@@ -238,6 +275,8 @@ public final class Room {
 
     /** @param count negative to give room back */
     void take(Shape need, int count) {
+        neighbours = replicas == 0 ? need.neighbours : neighbours;
+        replicas += count;
         for (int i = 0; i < need.kinds.length; i++) {
             if (need.kinds[i] < size.length) {
                 free[need.kinds[i]] -= count * need.amounts[i];

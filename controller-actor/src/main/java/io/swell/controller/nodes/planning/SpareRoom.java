@@ -44,7 +44,9 @@ public final class SpareRoom {
             Tally tally = tallies.getOrDefault(pool, new Tally());
             double nodes = pool.spareFor(tally.withoutReserve, now) - tally.surplus;
             Demand like = tally.largest;
-            Shape shape = layout.shapes.of(like == null ? pool.config().resources() : like.declared());
+            Shape shape = like == null
+                    ? layout.shapes.of(pool.config().resources())
+                    : layout.shapes.of(like.declared(), like.neighbours());
             int replicas = (int) Math.ceil(nodes * layout.fitting(pool, shape) - 1e-6);
             if (replicas > 0) {
                 layout.place(new Missing(shape, like == null ? "" : like.version(), replicas, PURPOSE), List.of(pool));

@@ -8,6 +8,7 @@ import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.Neighbours;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -125,12 +126,26 @@ class NodeDemandTest {
                 Collections.nCopies(replicas, new Held(deployment(each, replicas, replicas), each, true)),
                 Map.of(),
                 Map.of(),
-                Optional.empty()));
+                Optional.empty(),
+                FleetSnapshot.Occupancy.NONE));
     }
 
     private DeploymentId deployment(ResourceAmounts each, int needed, int placed) {
         DeploymentId id = new DeploymentId("d" + demands.size());
-        demands.add(new Demand(id, "1", each, needed, placed, 0, true, false, needed > placed, false, each, true));
+        demands.add(new Demand(
+                id,
+                "1",
+                each,
+                needed,
+                placed,
+                0,
+                true,
+                false,
+                needed > placed,
+                false,
+                each,
+                true,
+                Neighbours.ORDINARY));
         return id;
     }
 }
