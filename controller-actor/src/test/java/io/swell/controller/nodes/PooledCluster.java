@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The pure parts of a controller, with simulated hosts and platforms. A test sets targets directly or reports load. */
@@ -55,6 +56,9 @@ final class PooledCluster {
 
     /** Whether the fleet hears of no members until a host is one, as in a real controller. */
     boolean hasRealStart;
+
+    /** Lets a test change each host before it reports. */
+    Consumer<SimulatedHost> beforeReport = host -> {};
 
     long now;
     double nodeSeconds;
@@ -106,8 +110,10 @@ final class PooledCluster {
 
     /** The new controller also gets what the last one saved of its pools. */
     void failOver() {
+        byte[] crashes = fleet.quarantine().save(0);
         NodePlanner last = scaler.planner();
         replaceController();
+        fleet.quarantine().restore(crashes, 0, now);
         last.configs().forEach(scaler.planner()::reconfigure);
         scaler.planner().restoreOrders(last.orders());
         scaler.planner().restore(last.memory());
@@ -141,7 +147,14 @@ final class PooledCluster {
     void update(String deployment, String version) {
         DeploymentConfig config = requireNonNull(specs.config(new DeploymentId(deployment)));
         versions.put(config.id(), version);
-        fleet.deploy(config.id(), new ReplicaTemplate(version, config.resources(), config.gracefulShutdownTimeout()));
+        fleet.deploy(
+                config.id(),
+                new ReplicaTemplate(
+                        version,
+                        config.resources(),
+                        config.gracefulShutdownTimeout(),
+                        version,
+                        config.dedicatedNodes()));
     }
 
     SimulatedHost addOutside(String name, double cpu) {
@@ -239,7 +252,10 @@ final class PooledCluster {
         }
         for (SimulatedHost host : hosts()) {
             host.advance(now);
-            if (!isFaulty()) {
+            beforeReport.accept(host);
+            if (host.isSilent) {
+                fleet.hostUnreachable(host.process);
+            } else if (!isFaulty()) {
                 fleet.hostReported(host.report(now), now);
             }
         }

@@ -8,6 +8,8 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.hosts.AbruptEnd;
+import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,6 +60,12 @@ final class SimulatedHost {
 
     /** A version whose starts fail; empty for none. */
     String lacksClassOf = "";
+
+    /** Whether its process is dead or cut off, and the cluster has not removed it yet. */
+    boolean isSilent;
+
+    Optional<HostHeap> heap = Optional.empty();
+    Optional<AbruptEnd> predecessor = Optional.empty();
 
     private final Set<ReplicaId> stopped = new HashSet<>();
     private long sequence;
@@ -146,7 +154,7 @@ final class SimulatedHost {
                 leaving,
                 observed,
                 List.of(),
-                isOlder ? Optional.empty() : Optional.of(node));
+                isOlder ? Optional.empty() : Optional.of(node.with(heap, predecessor)));
     }
 
     int jobs(long now) {

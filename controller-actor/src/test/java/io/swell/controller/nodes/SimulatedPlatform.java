@@ -65,6 +65,8 @@ final class SimulatedPlatform {
     /** Nodes that were removed while they had a replica or a call. */
     final List<String> removedBusy = new ArrayList<>();
 
+    final List<NodeListing.Exit> exits = new ArrayList<>();
+
     ResourceAmounts offered;
     long startMicros = 10 * Times.SECOND;
     Fate fate = Fate.JOIN;
@@ -131,7 +133,8 @@ final class SimulatedPlatform {
                 minimum,
                 maximum,
                 rollsOut() ? "the rollout" : "",
-                gracePeriod);
+                gracePeriod,
+                exits);
     }
 
     /** Begins to replace all nodes. Those of a broken template crash, while ordered ones keep the template that works. */
