@@ -6,7 +6,7 @@ import io.swell.shared.config.ReplicaHostSettings;
 final class Growth {
 
     /** Shares of the capacity, like all values here. */
-    private static final double WATCHED = ReplicaHostSettings.FULL_HEAP - 0.05;
+    private static final double WATCHED = ReplicaHostSettings.FULL_HEAP - 0.1;
 
     private static final double STEP = 0.01;
     private static final int STEPS = 3;

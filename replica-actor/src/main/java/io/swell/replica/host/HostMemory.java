@@ -30,6 +30,9 @@ final class HostMemory {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostMemory.class);
 
+    /** A reading visits all threads. With more starts at a time than this, there is one a second instead of one after each. */
+    private static final int FEW_STARTS = 32;
+
     private final ActorContext<HostCommand> context;
     private final HeapGauge gauge;
     private final HeapBook book;
@@ -40,6 +43,9 @@ final class HostMemory {
     private final Map<DeploymentId, Set<ReplicaId>> started = new HashMap<>();
     /** What the threads of each starting deployment had allocated at the last reading. */
     private final Map<DeploymentId, Long> allocated = new HashMap<>();
+
+    /** Of the latest start of each deployment that has replicas here. */
+    private final Map<DeploymentId, String> versions = new HashMap<>();
 
     private boolean isCollecting;
     private boolean isLoading;
@@ -57,7 +63,16 @@ final class HostMemory {
     }
 
     /** To be called before the replica's code runs. */
-    void starts(ReplicaId replica) {
+    void starts(ReplicaId replica, String version) {
+        Set<ReplicaId> others = started.get(replica.deployment());
+        if (version.equals(versions.put(replica.deployment(), version))
+                && others != null
+                && !isCollecting
+                && reported.bytesOf(replica.deployment()) == 0) {
+            others.add(
+                    replica); // known to be small; on a busy node, measuring would cost a collection for each upscale
+            return;
+        }
         if (starting.isEmpty()) {
             allocations.sinceLastReading();
             gauge.news().ifPresent(book::observe);
@@ -72,14 +87,17 @@ final class HostMemory {
         DeploymentId deployment = replica.deployment();
         if (!phase.equals(Optional.of(ReplicaPhase.STARTING)) && starting.remove(replica)) {
             started.computeIfAbsent(deployment, first -> new HashSet<>()).add(replica);
-            if (starting.isEmpty()) {
+            if (starting.size() < FEW_STARTS) {
                 readStarts();
             }
         }
         Set<ReplicaId> others = started.get(deployment);
         if (phase.isEmpty() && others != null && others.remove(replica)) {
             book.ended(deployment, others.size());
-            started.remove(deployment, Set.of());
+            if (others.isEmpty()) {
+                started.remove(deployment);
+                versions.remove(deployment);
+            }
         }
     }
 
@@ -153,7 +171,7 @@ final class HostMemory {
     }
 
     private HostHeap present() {
-        // Beside a start that goes on, one that has ended is read with the next check.
+
         boolean isUnread = allocated.size() > starting.size();
         return book.report(
                 deployment -> started.getOrDefault(deployment, Set.of()).size(),

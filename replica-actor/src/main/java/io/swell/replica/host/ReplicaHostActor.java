@@ -246,7 +246,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             journal.starts(replica, order.spec().version());
-            memory.ifPresent(it -> it.starts(replica));
+            memory.ifPresent(it -> it.starts(replica, order.spec().version()));
             WarmUp warmUp = warmUps.of(order);
             RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {
                 warmUp.served(nanos);
