@@ -175,6 +175,18 @@ tests:
           - { labels: '{alertname="SwellNodeSilent", job="staging"}', value: 1 }
           - { labels: '{alertname="SwellControllerLags", job="staging"}', value: 1 }
 
+  - name: a suspect is named even if its node was replaced quickly
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_deployment_suspected{job="live", deployment="search"}', values: 0x3 1 0x20 }
+      - { series: 'swell_deployment_suspected{job="live", deployment="shop"}', values: 0x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="SwellBadNeighbour", job="live", deployment="search"}', value: 1 }
+
   - name: a bottleneck is named by its kind, once it has lasted
     interval: 1m
     input_series:

@@ -11,12 +11,14 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
+import akka.cluster.typed.Cluster;
 import io.swell.controller.ClusterWatch.HostsFound;
 import io.swell.controller.ClusterWatch.ProcessGone;
 import io.swell.controller.ClusterWatch.ProcessJoined;
 import io.swell.controller.ClusterWatch.ReachabilityChanged;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.deploy.CanaryTrials;
+import io.swell.controller.deploy.CrashFindings;
 import io.swell.controller.deploy.Deployer;
 import io.swell.controller.deploy.DeploymentChanges;
 import io.swell.controller.deploy.DeploymentChanges.AnswersOverdue;
@@ -95,6 +97,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final DeploymentChanges changes;
     private final PoolChanges pools;
     private final CanaryTrials trials;
+    private final CrashFindings crashes;
     private final HistoryWriter history;
     private final SlotAdviceLog slotAdvice;
     private final ShortageLog shortages;
@@ -185,6 +188,13 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, wallMillis);
         this.pools = new PoolChanges(context, state, saved, wallMillis);
         this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
+        this.crashes = new CrashFindings(
+                state.fleet().quarantine(),
+                deployments,
+                saved,
+                deployer,
+                wallMillis.getAsLong() * 1_000 - nowMicros,
+                context.getLog());
         this.history =
                 new HistoryWriter(context.getSystem(), state, wallMillis.getAsLong() * 1_000 - nowMicros, nowMicros);
         this.slotAdvice = new SlotAdviceLog(state, context.getLog());
@@ -194,6 +204,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 timers,
                 new PreciseTimer(context.getSystem().name() + "-swell-controller"),
                 new TickSchedule(settings.controller().controlLoopInterval(), nowMicros));
+        state.fleet()
+                .runsController(ClusterWatch.processOf(
+                        Cluster.get(context.getSystem()).selfMember().uniqueAddress()));
         for (ProcessJoined present : ClusterWatch.begin(context)) {
             membership.joined(present, false);
         }
@@ -201,6 +214,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
         deployer.deployAll(nowMicros);
         trials.update();
+        crashes.restore(nowMicros);
         arm(nowMicros);
         LocalController.get(context.getSystem()).begins(context.getSelf());
         context.getSystem()
@@ -481,6 +495,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             turns.soon(nowMicros);
         }
         pools.saveProgress();
+        crashes.settle(nowMicros);
         history.write(nowMicros);
         slotAdvice.write(nowMicros);
         shortages.write(nowMicros);

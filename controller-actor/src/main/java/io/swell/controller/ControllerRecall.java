@@ -43,6 +43,7 @@ final class ControllerRecall {
             if (!settings.nodePools().isEmpty()) {
                 recall.nodePools();
             }
+            recall.crashes();
             return recall.policies(deployments.deployed(), () -> controller.apply(deployments));
         };
         return recall.shards(Kind.TARGET, () -> recall.shards(Kind.APPLIED, deploy));

@@ -136,7 +136,8 @@ abstract class OperatorCommand extends Subcommand {
             name = "resume",
             description = {
                 "End an override (scale or pause), so that the policy decides again.",
-                "It continues from the present number of replicas."
+                "It continues from the present number of replicas.",
+                "A deployment that has crashed nodes may start again."
             })
     static final class Resume extends Order {
         @Override

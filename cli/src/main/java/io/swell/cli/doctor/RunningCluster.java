@@ -86,10 +86,26 @@ public final class RunningCluster {
         if (deployment.health().equals(DeploymentView.HEALTHY)) {
             return Optional.empty();
         }
-        String cure = deployment.detail().contains("on no host")
+
+        return Optional.of(deployment.name() + " is " + deployment.health() + " (" + deployment.detail() + "): "
+                + cure(deployment));
+    }
+
+    private static String cure(DeploymentView deployment) {
+        String detail = deployment.detail();
+        if (detail.contains("crashes nodes: ")) {
+            return "find the crash in the output of the lost nodes, correct it, and run swell resume "
+                    + deployment.name();
+        }
+        if (detail.contains("suspected of crashing nodes: ")) {
+            return "wait until Swell has cleared or blamed it, or run swell resume " + deployment.name()
+                    + " if it is sound";
+        }
+        if (detail.contains("may leak: ")) {
+            return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
+        }
+        return detail.contains("on no host")
                 ? "add nodes with the role replica, or lower its resources"
                 : "correct its code or configuration; the nodes' logs have the first failure";
-        return Optional.of(
-                deployment.name() + " is " + deployment.health() + " (" + deployment.detail() + "): " + cure);
     }
 }

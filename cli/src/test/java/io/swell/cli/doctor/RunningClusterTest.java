@@ -36,4 +36,19 @@ class RunningClusterTest {
                         line -> assertThat(line).contains("rank is degraded", "add nodes"),
                         line -> assertThat(line).contains("node2:25520", "the same file"));
     }
+
+    @Test
+    void advisesNoNodesForADeploymentThatCrashesThem() throws IOException {
+        String status =
+                """
+        {"deployments": [{"name": "ocr", "health": "unhealthy", "reason": "holds 1",
+          "detail": "crashes nodes: 2 nodes were lost while it started (exit code 134); 1 replica fits on no host"}]}
+        """;
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .singleElement()
+                .asString()
+                .contains("exit code 134", "swell resume ocr")
+                .doesNotContain("add nodes");
+    }
 }

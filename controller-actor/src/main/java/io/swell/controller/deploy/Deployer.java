@@ -216,6 +216,7 @@ public final class Deployer {
         ScalingOrder order = command.at(nowMillis, autoscaler.target(deployment));
         if (order == null) {
             log.info("An operator resumed autoscaling. deployment={}", deployment);
+            fleet.quarantine().clear(deployment, nowMicros);
         } else {
             log.info(
                     "An operator set the number of replicas. deployment={} order={} replicas={} until={}",

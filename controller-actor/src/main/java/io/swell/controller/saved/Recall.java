@@ -92,6 +92,11 @@ public final class Recall {
         read(Kind.POLICY.key(SavedTexts.NODE_POOLS), nodes);
     }
 
+    /** The same for the suspects of crashes. */
+    public void crashes() {
+        read(Kind.POLICY.key(SavedTexts.CRASHES), nodes);
+    }
+
     /** Names of the policies that have a state, by the key of its map. */
     private static Map<String, String> withState(Collection<DeploymentConfig> deployed) {
         return deployed.stream()

@@ -51,6 +51,9 @@ public final class SavedTexts {
     /** What was measured of the node pools is saved like the state of a policy, which nodes of version 0.2 keep without reading. */
     static final String NODE_POOLS = "swell-node-pools";
 
+    /** The suspects of crashes are saved in the same way. */
+    static final String CRASHES = "swell-crashes";
+
     /** In place of the time of an operator's command: the controller made the change by itself. */
     private static final long DECIDED = -1;
 
@@ -147,14 +150,31 @@ public final class SavedTexts {
 
     /** What another controller has measured of the node pools. */
     public Optional<byte[]> nodePools() {
-        return Optional.ofNullable(read(Kind.POLICY).get(NODE_POOLS))
+        return kept(NODE_POOLS);
+    }
+
+    /** Which deployments another controller has suspected or blamed. */
+    public Optional<byte[]> crashes() {
+        return kept(CRASHES);
+    }
+
+    private Optional<byte[]> kept(String name) {
+        return Optional.ofNullable(read(Kind.POLICY).get(name))
                 .map(KeptState::parse)
-                .filter(kept -> kept.policy().equals(NODE_POOLS))
+                .filter(kept -> kept.policy().equals(name))
                 .map(KeptState::state);
     }
 
     public void saveNodePools(byte[] measured) {
-        write(change(Kind.POLICY, NODE_POOLS, new KeptState(term, NODE_POOLS, measured).text(), DECIDED), TO_MAJORITY);
+        keep(NODE_POOLS, measured);
+    }
+
+    public void saveCrashes(byte[] cases) {
+        keep(CRASHES, cases);
+    }
+
+    private void keep(String name, byte[] state) {
+        write(change(Kind.POLICY, name, new KeptState(term, name, state).text(), DECIDED), TO_MAJORITY);
     }
 
     /** The configurations that other controllers saved. */

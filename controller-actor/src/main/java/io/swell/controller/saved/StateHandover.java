@@ -63,7 +63,8 @@ final class StateHandover {
     }
 
     private CompletionStage<Done> writeAll() {
-        List<String> single = List.of(TermAcquisition.KEY.id(), Kind.POLICY.key(SavedTexts.NODE_POOLS));
+        List<String> single = List.of(
+                TermAcquisition.KEY.id(), Kind.POLICY.key(SavedTexts.NODE_POOLS), Kind.POLICY.key(SavedTexts.CRASHES));
         return all(Stream.of(single, Kind.APPLIED.keys(), Kind.TARGET.keys())
                 .flatMap(Collection::stream)
                 .map(this::write));

@@ -164,6 +164,7 @@ public final class StatusBoard {
                 autoscaler.target(id),
                 fleet.pending(id),
                 fleet.canStart(id) && autoscaler.of(id).policyTrouble().isEmpty(),
+                fleet.isSuspected(id),
                 config.autoscaling().sloWait().isEmpty()
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),

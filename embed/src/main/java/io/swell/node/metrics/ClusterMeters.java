@@ -82,6 +82,10 @@ final class ClusterMeters {
                     "1, or 0 if replicas cannot start or the policy cannot be used.",
                     deployment -> deployment.isHealthy() ? 1 : 0),
             new DeploymentFigure(
+                    "swell.deployment.suspected",
+                    "1 while it may be what crashes nodes or leaks on one, or 0.",
+                    deployment -> deployment.isSuspected() ? 1 : 0),
+            new DeploymentFigure(
                     "swell.jobs.dead",
                     "Jobs of a worker that were given up.",
                     deployment -> deployment.queue().deadJobs().stream()

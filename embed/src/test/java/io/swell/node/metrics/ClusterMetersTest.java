@@ -130,6 +130,7 @@ class ClusterMetersTest {
                                 number,
                                 0,
                                 true,
+                                false,
                                 OptionalDouble.empty(),
                                 QueueLimits.NONE,
                                 Optional.empty(),

@@ -215,6 +215,22 @@ public final class AppliedDeployments {
         return entry;
     }
 
+    /** The configuration that a change since then has replaced; empty if there was none, or the change is on trial or was taken back. */
+    public Optional<DeploymentConfig> replacedSince(DeploymentId id, long millis) {
+        return Optional.ofNullable(applied.get(id))
+                .filter(entry ->
+                        entry.atMillis() >= millis && (entry.trial() == Trial.NONE || entry.trial() == Trial.PASSED))
+                .flatMap(AppliedDeployment::before)
+                .flatMap(text ->
+                        DeploymentText.readSound(Map.of(id, text)).stream().findFirst());
+    }
+
+    /** Takes back a change, like one whose trial has failed. */
+    public AppliedDeployment undo(DeploymentConfig replaced, String why, Term term, long atMillis) {
+        deployed.put(replaced.id(), replaced);
+        return endTrial(replaced.id(), false, why, term, atMillis);
+    }
+
     /** The latest change of a deployment; null if there was none. */
     @Nullable
     AppliedDeployment latest(DeploymentId id) {
