@@ -42,9 +42,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     /** What kind of process a host is. */
     public enum Kind {
         PLAIN,
-        MAY_RUN_CONTROLLER,
-        /** Of version 0.2, which knows no pools. */
-        OLDER
+        MAY_RUN_CONTROLLER
     }
 
     /**

@@ -30,7 +30,7 @@ final class Host {
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
     private ResourceAmounts resources = ResourceAmounts.NONE;
     private boolean leaving;
-    private @Nullable HostNode node;
+    private HostNode node = HostNode.OUTSIDE;
     private @Nullable HostUse use;
     private boolean closed;
     private boolean evicts;
@@ -66,7 +66,7 @@ final class Host {
                 || node().sealed() != changes.node().map(HostNode::sealed).orElse(false)
                 || !resources.equals(changes.resources());
         sequence = changes.sequence();
-        node = changes.node().orElse(null);
+        node = changes.node().orElse(HostNode.OUTSIDE);
         if (isNews) {
             leaving = changes.leaving();
             resources = changes.resources();
@@ -92,12 +92,7 @@ final class Host {
     }
 
     HostNode node() {
-        return node == null ? HostNode.OUTSIDE : node;
-    }
-
-    /** Whether it has version 0.2. */
-    boolean isOlder() {
-        return node == null;
+        return node;
     }
 
     /** When this controller got its first report. */
@@ -132,7 +127,7 @@ final class Host {
         use = measured;
     }
 
-    /** Null before it has measured, and for a host of version 0.2. */
+    /** Null before it has measured. */
     @Nullable
     HostUse use() {
         return use;

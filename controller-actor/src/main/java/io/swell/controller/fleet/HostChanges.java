@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaving whether the host leaves, so that its replicas must be replaced
  * @param changed present states of replicas that are new or changed since the base
  * @param removed replicas that ended since the base; none in an inventory
- * @param node empty from a host of version 0.2
+ * @param node empty stands for a host outside pools
  */
 public record HostChanges(
         ProcessId host,
@@ -41,7 +41,7 @@ public record HostChanges(
         removed = List.copyOf(removed);
     }
 
-    /** Of a host of version 0.2. */
+    /** Of a host outside pools. */
     public HostChanges(
             ProcessId host,
             long base,

@@ -104,9 +104,6 @@ final class Hosts {
     }
 
     Kind kindOf(Host host) {
-        if (host.isOlder()) {
-            return Kind.OLDER;
-        }
         return mayRunController.contains(host.id()) ? Kind.MAY_RUN_CONTROLLER : Kind.PLAIN;
     }
 

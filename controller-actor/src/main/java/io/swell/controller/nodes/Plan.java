@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.accounting.NodeLedger;
@@ -193,7 +192,7 @@ record Plan(
         HostState host = room.member();
         String pool = host.node().pool();
         String why = pool.isEmpty() ? "it is in no pool" : "its pool " + pool + " is not configured";
-        return describe(room, host.kind() == Kind.OLDER ? "it has version 0.2" : why);
+        return describe(room, why);
     }
 
     private NodeStatus member(Room room, Pool pool) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.swell.controller.fleet.ReplicaOperation;
-import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Times;
@@ -167,19 +166,6 @@ class ShrinkingPoolsTest {
         assertThat(cluster.run(600).pool().nodes())
                 .extracting(NodeStatus::why)
                 .containsExactly("it may run the controller");
-    }
-
-    @Test
-    void neverRemovesNodesOfVersion02AndGrowsBesideThem() {
-        PooledCluster cluster = new PooledCluster(CLUSTER);
-        cluster.platform().fate = Fate.OLDER;
-        cluster.scale("small", 4).run(1_800);
-        assertThat(cluster.platform().orders).isEqualTo(2);
-
-        cluster.platform().fate = Fate.JOIN;
-        cluster.replaceController();
-        cluster.scale("small", 6).runUntil(() -> cluster.running("small") == 6, 20);
-        assertThat(cluster.scale("small", 0).run(1_800).platform().machines).containsOnlyKeys("general-1", "general-2");
     }
 
     @Test

@@ -45,7 +45,6 @@ final class SimulatedHost {
     final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
     final List<ReplicaId> cutOff = new ArrayList<>();
     String zone = "";
-    boolean isOlder;
     boolean mayRunController;
     boolean sealed;
     boolean staysReady;
@@ -154,7 +153,7 @@ final class SimulatedHost {
                 leaving,
                 observed,
                 List.of(),
-                isOlder ? Optional.empty() : Optional.of(node.with(heap, predecessor)));
+                Optional.of(node.with(heap, predecessor)));
     }
 
     int jobs(long now) {

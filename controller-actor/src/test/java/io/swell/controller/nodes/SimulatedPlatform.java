@@ -27,8 +27,6 @@ final class SimulatedPlatform {
         EXIT,
         /** Run, and never join. */
         ISOLATED,
-        /** Join as nodes of version 0.2. */
-        OLDER,
         /** Join, and no replica starts on them. */
         SICK,
         /** Join under another id than they are listed with. */
@@ -259,11 +257,10 @@ final class SimulatedPlatform {
                     && !machine.isEnding()
                     && age >= startMicros
                     && !machine.isFrozen
-                    && List.of(Fate.JOIN, Fate.OLDER, Fate.SICK, Fate.MISNAMED).contains(machine.fate)) {
+                    && List.of(Fate.JOIN, Fate.SICK, Fate.MISNAMED).contains(machine.fate)) {
                 String id = machine.fate == Fate.MISNAMED ? "host-of-" + machine.id : machine.id;
                 machine.host = new SimulatedHost(nameOnNodes, id, now, offered);
                 machine.host.isSick = machine.fate == Fate.SICK;
-                machine.host.isOlder = machine.fate == Fate.OLDER;
                 machine.host.servesCallers = servesCallers;
             }
         }

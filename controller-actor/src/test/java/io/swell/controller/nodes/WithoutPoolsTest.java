@@ -18,14 +18,13 @@ class WithoutPoolsTest {
             "deployments { web.resources.cpu = 0.5, api {}, batch.resources.cpu = 2 }\n";
 
     /** Targets change, updates run and nodes join, always with room for all. */
-    private static PooledCluster play(String pools, String poolOfHosts, boolean areOlder, long seed) {
+    private static PooledCluster play(String pools, String poolOfHosts, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         PooledCluster cluster = new PooledCluster(DEPLOYMENTS + pools);
         for (int step = 0; step < 12; step++) {
             if (step < 2 || random.nextInt(4) == 0) {
                 SimulatedHost host =
                         new SimulatedHost(poolOfHosts, "host-" + step, 1, new ResourceAmounts(Map.of("cpu", 16.0)));
-                host.isOlder = areOlder;
                 cluster.outside.add(host);
             }
             String name = List.of("web", "api", "batch").get(random.nextInt(3));
@@ -53,13 +52,12 @@ class WithoutPoolsTest {
     }
 
     @Test
-    void replicasGetTheSameOrdersAsOnNodesOfVersion02() {
+    void replicasGetTheSameOrdersAsWithoutAnyPool() {
         Seeds.check(10, random -> {
             long seed = random.nextLong();
-            List<ReplicaOperation> before = play("", "", true, seed).orders;
-            PooledCluster naming = play("", "not-configured", false, seed);
-            PooledCluster unused =
-                    play("node-pools.general { resources.cpu = 4, max-nodes = 5, spare = 0 }", "", false, seed);
+            List<ReplicaOperation> before = play("", "", seed).orders;
+            PooledCluster naming = play("", "not-configured", seed);
+            PooledCluster unused = play("node-pools.general { resources.cpu = 4, max-nodes = 5, spare = 0 }", "", seed);
 
             assertThat(naming.orders).isNotEmpty().isEqualTo(before);
             assertThat(naming.commands).isEmpty();

@@ -31,7 +31,7 @@ public final class Strangers {
 
         /** A member without a pool is meant to be in none, unless a machine was ordered before it came. */
         private boolean mayRunOnMachineFrom(long micros) {
-            return host.kind() == Kind.OLDER || mismatch != Mismatch.NO_POOL || sinceMicros >= micros;
+            return mismatch != Mismatch.NO_POOL || sinceMicros >= micros;
         }
     }
 
