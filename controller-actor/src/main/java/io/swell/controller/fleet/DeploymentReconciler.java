@@ -7,7 +7,6 @@ import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.controller.fleet.RollingUpdate.Census;
-import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import java.util.Collection;
@@ -166,12 +165,12 @@ final class DeploymentReconciler {
                 }
             }
         }
-        Map<ResourceAmounts, String> full = new HashMap<>();
+        Map<HostChoice.Size, String> full = new HashMap<>();
         while (!queue.isEmpty()) {
             Lacking next = queue.remove();
             DeploymentState deployment = next.deployment;
             ReplicaTemplate template = deployment.template();
-            boolean isFull = full.containsKey(deployment.reserved(template))
+            boolean isFull = full.containsKey(HostChoice.Size.of(deployment))
                     && next.neighbours().equals(Neighbours.ORDINARY);
             Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(deployment.takeReserved()))
                     .or(() -> choice.lastResort(deployment, template, now));

@@ -322,6 +322,14 @@ final class Host {
                 id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()), Optional.ofNullable(use));
     }
 
+    /** Whether these resources would fit if it were empty. */
+    boolean couldHold(ResourceAmounts need) {
+        return need.amounts().entrySet().stream().allMatch(amount -> {
+            double offered = resources.amounts().getOrDefault(amount.getKey(), 0.0);
+            return Packing.roomFor(amount.getValue(), offered, offered) >= 1;
+        });
+    }
+
     boolean hasRoomFor(ResourceAmounts need) {
         return hasRoomFor(need, Map.of());
     }

@@ -15,6 +15,16 @@ import java.util.function.Predicate;
 /** Decides which hosts a {@link Placement} may choose from and which it avoids, and what is given up if none has room. */
 final class HostChoice {
 
+    /** Replicas of equal size fit on the same hosts. */
+    record Size(ResourceAmounts reserved, ResourceAmounts declared) {
+
+        static Size of(DeploymentState deployment) {
+            return new Size(
+                    deployment.reserved(deployment.template()),
+                    deployment.template().resources());
+        }
+    }
+
     private final Hosts hosts;
 
     HostChoice(Hosts hosts) {
@@ -68,15 +78,14 @@ final class HostChoice {
             ResourceAmounts need,
             Predicate<Host> isAllowed,
             long now) {
-        String version = template.version();
         Map<ProcessId, Integer> slow = new HashMap<>();
         deployment
                 .replicas(replica -> LongStart.SLOW.is(replica, now))
                 .forEach(replica -> slow.merge(replica.host().id(), 1, Integer::sum));
         boolean avoidsUsedUp = awaitsProcessors(deployment, template);
         return new Placement(
-                        hosts.all().stream()
-                                .filter(host -> host.takesReplicas(version) && !(avoidsUsedUp && host.isUsedUp()))
+                        hosts.taking(template).stream()
+                                .filter(host -> !(avoidsUsedUp && host.isUsedUp()))
                                 .toList(),
                         need,
                         deployment.replicas(
@@ -105,7 +114,7 @@ final class HostChoice {
      *
      * @param full resources that fit on no host, and why: computed once, since thousands of deployments may wait for room
      */
-    String shortage(DeploymentState deployment, Placement placement, Map<ResourceAmounts, String> full) {
+    String shortage(DeploymentState deployment, Placement placement, Map<Size, String> full) {
         ReplicaTemplate template = deployment.template();
         if (awaitsProcessors(deployment, template)) {
             return "the CPU of its nodes is saturated, and no other node has capacity";
@@ -113,15 +122,21 @@ final class HostChoice {
         if (!deployment.neighbours(template).equals(Neighbours.ORDINARY)) {
             return "it needs a node without other deployments";
         }
-        String known = full.get(deployment.reserved(template));
-        String shortage = known == null ? placement.shortage() : known;
+        String known = full.get(Size.of(deployment));
+        String shortage = known == null ? shortage(template, placement) : known;
         Map<ProcessId, String> unable = hosts.unable(template.version());
         if (unable.isEmpty()) {
-            full.put(deployment.reserved(template), shortage);
+            full.put(Size.of(deployment), shortage);
             return shortage;
         }
         return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " hosts: "
                 + unable.values().iterator().next();
+    }
+
+    private String shortage(ReplicaTemplate template, Placement placement) {
+        boolean areTooSmall = hosts.taking(template).isEmpty()
+                && hosts.all().stream().anyMatch(host -> host.takesReplicas(template.version()));
+        return areTooSmall ? "each needs a node with " + Packing.words(template.resources()) : placement.shortage();
     }
 
     /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */

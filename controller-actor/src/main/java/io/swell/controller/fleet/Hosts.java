@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -230,6 +231,20 @@ final class Hosts {
                                                 Map.of(amount.getKey(), largest.getOrDefault(amount.getKey(), 0.0)))))
                         .reduce((one, other) -> one + "; " + other)
                         .orElse("");
+    }
+
+    /**
+     * The hosts that take such replicas. A quiet replica would also fit on a host that cannot hold it when it is busy; those hosts count only if
+     * no host or pool is large enough.
+     */
+    List<Host> taking(ReplicaTemplate template) {
+        List<Host> willing = hosts.values().stream()
+                .filter(host -> host.takesReplicas(template.version()))
+                .toList();
+        List<Host> large = willing.stream()
+                .filter(host -> host.couldHold(template.resources()))
+                .toList();
+        return large.isEmpty() && !supply.fits(template.resources()) ? willing : large;
     }
 
     /** Null if the process has not reported. */

@@ -148,8 +148,7 @@ final class RollingUpdate {
         if (candidates.isEmpty()) {
             return List.of();
         }
-        return hosts.all().stream()
-                .filter(host -> host.takesReplicas(deployment.template().version()))
+        return hosts.taking(deployment.template()).stream()
                 .filter(host -> host.admits(deployment.id(), deployment.neighbours(deployment.template())))
                 .map(host -> sacrificeOn(host, candidates, deployment.reserved(deployment.template())))
                 .filter(sacrifice -> !sacrifice.isEmpty())

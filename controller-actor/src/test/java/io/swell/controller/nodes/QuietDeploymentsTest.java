@@ -228,4 +228,46 @@ class QuietDeploymentsTest {
 
         assertThat(cluster.platform().orders).isZero();
     }
+
+    @Test
+    void aQuietReplicaGoesToANodeThatHoldsItWhenBusyAndStaysThere() {
+        start(
+                3,
+                POOL
+                        + """
+                node-pools.general.price-per-hour = 1
+                node-pools.large { resources.cpu = 8, max-nodes = 2, spare = 0, keep-empty = 10s, price-per-hour = 9 }
+                deployments.d0.resources.cpu = 8
+                """);
+        cluster.addOutside("small", 2);
+
+        play(1_200, deployment -> 0);
+
+        assertAllRun();
+        assertThat(nodesThatStarted("d0")).singleElement().asString().contains("large");
+        assertThat(nodesThatStarted("d1")).singleElement().asString().contains("small");
+    }
+
+    @Test
+    void withoutPoolsAQuietReplicaChoosesTheLargeNode() {
+        start(6, "deployment-defaults.resources.cpu = 4");
+        cluster.addOutside("small", 3);
+        cluster.addOutside("large", 4).mayRunController = true;
+
+        play(30, deployment -> 0);
+
+        assertThat(names).allSatisfy(name -> assertThat(nodesThatStarted(name))
+                .singleElement()
+                .asString()
+                .contains("large"));
+    }
+
+    private List<String> nodesThatStarted(String deployment) {
+        return cluster.orders.stream()
+                .filter(order -> order instanceof ReplicaOperation.Start
+                        && order.replica().deployment().name().equals(deployment))
+                .map(order -> order.host().address())
+                .distinct()
+                .toList();
+    }
 }

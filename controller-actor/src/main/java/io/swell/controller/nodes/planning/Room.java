@@ -42,7 +42,11 @@ public final class Room {
 
         private final Neighbours neighbours;
 
-        private Shape(int[] kinds, double[] amounts, int scarceKinds, Neighbours neighbours) {
+        /** Processors that its node must have in all, since a quiet replica reserves fewer than it may need. */
+        private final double nodeCpu;
+
+        private Shape(int[] kinds, double[] amounts, int scarceKinds, Neighbours neighbours, double nodeCpu) {
+            this.nodeCpu = nodeCpu;
             this.neighbours = neighbours;
             this.kinds = kinds;
             this.amounts = amounts;
@@ -61,9 +65,11 @@ public final class Room {
     /** Numbers the names of resources, and keeps one shape for equal amounts. */
     public static final class Shapes {
 
+        private record Restricted(Shape plain, Neighbours neighbours, double nodeCpu) {}
+
         private final Map<String, Integer> positions = new HashMap<>();
         private final Map<ResourceAmounts, Shape> known = new HashMap<>();
-        private final Map<Map.Entry<Shape, Neighbours>, Shape> apart = new HashMap<>();
+        private final Map<Restricted, Shape> restricted = new HashMap<>();
         /** Saves hashing the amounts again for each replica. */
         private final IdentityHashMap<ResourceAmounts, Shape> seen = new IdentityHashMap<>();
 
@@ -76,18 +82,23 @@ public final class Room {
             return shape;
         }
 
-        /** Of one replica, which fits only beside its neighbours. */
+        /** Of one replica, which fits only beside its neighbours, and on a node that could hold it when it is busy. */
         Shape of(Demand demand) {
-            return of(demand.resources(), demand.neighbours());
+            double declared = cpuOf(demand.declared());
+            return of(demand.resources(), demand.neighbours(), cpuOf(demand.resources()) < declared ? declared : 0);
         }
 
         Shape of(ResourceAmounts resources, Neighbours neighbours) {
+            return of(resources, neighbours, 0);
+        }
+
+        private Shape of(ResourceAmounts resources, Neighbours neighbours, double nodeCpu) {
             Shape plain = of(resources);
-            return neighbours.equals(Neighbours.ORDINARY)
+            return neighbours.equals(Neighbours.ORDINARY) && nodeCpu == 0
                     ? plain
-                    : apart.computeIfAbsent(
-                            Map.entry(plain, neighbours),
-                            first -> new Shape(plain.kinds, plain.amounts, plain.scarceKinds, neighbours));
+                    : restricted.computeIfAbsent(
+                            new Restricted(plain, neighbours, nodeCpu),
+                            first -> new Shape(plain.kinds, plain.amounts, plain.scarceKinds, neighbours, nodeCpu));
         }
 
         private Shape create(ResourceAmounts resources) {
@@ -98,7 +109,7 @@ public final class Room {
                 kinds[next] = positions.computeIfAbsent(amount.getKey(), name -> positions.size());
                 amounts[next++] = amount.getValue();
             }
-            return new Shape(kinds, amounts, Packing.scarceKinds(resources), Neighbours.ORDINARY);
+            return new Shape(kinds, amounts, Packing.scarceKinds(resources), Neighbours.ORDINARY, 0);
         }
     }
 
@@ -145,6 +156,7 @@ public final class Room {
     private final int scarceKinds;
     private final double[] size;
     private final double[] free;
+    private final double cpu;
     private final boolean isFull;
     private Neighbours neighbours;
     private long replicas;
@@ -180,13 +192,14 @@ public final class Room {
         if (occupancy.unreservedBytes() > 0) {
             take(shapes.of(new ResourceAmounts(Map.of(Packing.MEMORY, occupancy.unreservedBytes()))), 1);
         }
+        this.cpu = cpuOf(offered);
         this.isFull = occupancy.isFull();
         this.neighbours = occupancy.neighbours();
     }
 
     /** How many such replicas fit, with a fraction. */
     public double roomFor(Shape need) {
-        if (isFull || (replicas > 0 && !neighbours.equals(need.neighbours))) {
+        if (isFull || need.nodeCpu > cpu || (replicas > 0 && !neighbours.equals(need.neighbours))) {
             return 0;
         }
         double room = Integer.MAX_VALUE;
@@ -339,5 +352,9 @@ public final class Room {
             share = kind < size.length && size[kind] > 0 ? Math.max(share, need.amounts[i] / size[kind]) : share;
         }
         return share;
+    }
+
+    private static double cpuOf(ResourceAmounts resources) {
+        return resources.amounts().getOrDefault("cpu", 0.0);
     }
 }
