@@ -24,7 +24,7 @@ public final class ColdNodes implements Bench {
             Map.entry("firstCallMillis", "first call at zero replicas, ms"),
             Map.entry("callsPerSecond", "half load, calls/s"),
             Map.entry("usualP99Millis", "usual p99, ms"),
-            Map.entry("rollingP99Millis", "p99 of 45 s with a roll, ms"),
+            Map.entry("rollingP99Millis", "p99 of 80 s with a roll, ms"),
             Map.entry("slowCalls", "calls over three times the usual p99"),
             Map.entry("overloadPerSecond", "overload, first 10 s of a second node, calls/s"));
 

@@ -95,8 +95,8 @@ public final class ThumbnailCaller {
         double p99 = usual[usual.length * 99 / 100];
         List<String> before = status().hosts();
         swell.orders().roll("general").toCompletableFuture().join();
-        double[] rolling = atRandom(rate, 45);
-        BenchFailure.unless(Collections.disjoint(before, status().hosts()), "the roll has not ended in 45 s");
+        double[] rolling = atRandom(rate, 80);
+        BenchFailure.unless(Collections.disjoint(before, status().hosts()), "the roll has not ended in 80 s");
         return Map.of(
                 "callsPerSecond",
                 rate,

@@ -20,8 +20,8 @@ final class WarmUp {
     /** A period with fewer calls ends after this time. Code that had none would not become warm by waiting. */
     private static final long IDLE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** Share of the time. Rarely used code keeps the compiler at a tenth or more for long, and gains little. */
-    private static final double QUIET_COMPILER = 0.25;
+    /** Share of the time. At a fifth, an XSLT service on one CPU had less than half of its later speed. */
+    private static final double QUIET_COMPILER = 0.1;
 
     /** Leaves room for a slower machine, and for chance. */
     private static final int TIMES_THE_USUAL = 2;
