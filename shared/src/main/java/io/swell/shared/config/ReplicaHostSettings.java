@@ -46,8 +46,7 @@ public record ReplicaHostSettings(
 
     /** The values of {@code auto} in this JVM. */
     private static final Map<String, Supplier<Double>> AUTO = Map.of(
-            "cpu", () -> (double) Runtime.getRuntime().availableProcessors(),
-            "memory", () -> offeredOf(Runtime.getRuntime().maxMemory()));
+            "cpu", () -> (double) Runtime.getRuntime().availableProcessors(), "memory", ResourceAmounts::autoMemory);
 
     /** HOCON reads a name of digits, such as a process id, as a number. */
     private static final ValueType<String> NAME =

@@ -27,6 +27,11 @@ public record ResourceAmounts(Map<String, Double> amounts) {
         require.orThrow();
     }
 
+    /** The bytes that this JVM offers to replicas with {@code memory = auto}. */
+    public static double autoMemory() {
+        return ReplicaHostSettings.offeredOf(Runtime.getRuntime().maxMemory());
+    }
+
     /**
      * Reads the content of {@code resources}. A null removes a default.
      *

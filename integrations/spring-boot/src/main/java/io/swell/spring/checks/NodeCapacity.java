@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
-import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.config.ResourceAmounts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,9 +45,7 @@ record NodeCapacity(Map<String, Double> offered, boolean hostsReplicas, boolean 
     private static double amount(String name, Config resources) {
         String key = ConfigUtil.joinPath(name);
         if (resources.getString(key).equals("auto")) {
-            return name.equals(CPU)
-                    ? Runtime.getRuntime().availableProcessors()
-                    : ReplicaHostSettings.offeredOf(Runtime.getRuntime().maxMemory());
+            return name.equals(CPU) ? Runtime.getRuntime().availableProcessors() : ResourceAmounts.autoMemory();
         }
         return name.equals(MEMORY) ? resources.getBytes(key).doubleValue() : resources.getDouble(key);
     }
