@@ -81,7 +81,7 @@ spec:
             - { name: SERVE_HTTP, value: "false" }
             - { name: SERVE_CALLERS, value: "false" }
             - name: JAVA_TOOL_OPTIONS
-              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60 -XX:+UseSerialGC"
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }

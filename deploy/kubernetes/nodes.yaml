@@ -70,7 +70,7 @@ spec:
             # What the pod offers to replicas: as much as it requests, and as its pool declares.
             - { name: POD_CPU, value: "2" }
             - name: JAVA_TOOL_OPTIONS
-              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=70 -XX:+UseG1GC"
+              value: "-XX:ActiveProcessorCount=2 -XX:MaxRAMPercentage=70 -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError"
           ports:
             - { name: cluster, containerPort: 25520 }
             - { name: bootstrap, containerPort: 8558 }

@@ -74,7 +74,7 @@
 
 {{- /* Otherwise Java would start threads for all processors of the machine, whose memory comes on top of the heap. */}}
 {{- $processors := include "swell.quantity" ($own.cpu | default 2) | ceil | int }}
-{{- $options := list (printf "-XX:ActiveProcessorCount=%d -XX:MaxRAMPercentage=%d" $processors $percent) (empty $named | ternary $collector "") }}
+{{- $options := list (printf "-XX:ActiveProcessorCount=%d -XX:MaxRAMPercentage=%d" $processors $percent) (empty $named | ternary $collector "") "-XX:+ExitOnOutOfMemoryError" }}
 options: {{ concat $options $added | compact | join " " | quote }}
 
 {{- /* As replica-host.resources.memory = auto computes it. Two collectors keep a survivor space empty. */}}
