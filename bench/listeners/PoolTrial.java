@@ -70,7 +70,7 @@ record PoolTrial(TestBroker broker, Path folder) {
 
     private boolean roll(Swell swell) throws Exception {
         long ofBroker = ProcessHandle.current().children().count();
-        List<String> jobs = send(8);
+        List<String> jobs = send(12);
         await("jobs have begun on two nodes", () -> nodesWithJobs() >= 2);
         swell.orders().roll("local").toCompletableFuture().get();
         awaitEnded(jobs);
