@@ -144,6 +144,8 @@ final class FaultCluster implements AutoCloseable {
                 .through(hosts == null ? new String[0] : hosts.through(number));
         if (classPath.equals(ForkedJvmCommand.testsClassPath())) {
             archive.addTo(command);
+            // On a busy machine each hand-over would take the full minute. The released version lacks this key.
+            command.jvmFlags("-Dswell.replica-host.max-warm-up=5s");
         }
         NodeProcess node = new NodeProcess(name, address(number), command.start(name));
         nodes.add(node);
