@@ -25,6 +25,9 @@ import org.springframework.scheduling.annotation.Async;
  */
 record ListenerMethod(String deployment, Method method, int slots) {
 
+static final String NEEDS_A_NUMBER = "max-ongoing-requests must be a number and not auto, since each slot is a consumer at the broker";
+
+
     private static final String RABBIT = "org.springframework.amqp.rabbit.annotation.RabbitListener";
     private static final String KAFKA = "org.springframework.kafka.annotation.KafkaListener";
     private static final String SQS = "io.awspring.cloud.sqs.annotation.SqsListener";
@@ -67,7 +70,8 @@ record ListenerMethod(String deployment, Method method, int slots) {
                 beans.getMergedBeanDefinition(bean).isSingleton(),
                 "its bean must be a singleton that has no @SwellDeployment itself");
         int given = deployment.maxOngoingRequests();
-        int slots = given == 0 ? concurrency(new Attributes(listeners.get(0), beans), method) : given;
+        require(given != SwellDeployment.AUTO, NEEDS_A_NUMBER);
+int slots = given == 0 ? concurrency(new Attributes(listeners.get(0), beans), method) : given;
         require(slots > 0, "its concurrency must be positive, was: " + slots);
         return new ListenerMethod(deployment.value(), method, slots);
     }

@@ -66,6 +66,10 @@ final class ScaledListenersTest {
         @RetryableTopic
         @KafkaListener(topics = "a")
         void retried(String message) {}
+
+@SwellDeployment(value = "d", maxOngoingRequests = SwellDeployment.AUTO)
+@KafkaListener(topics = "a")
+void measured(String message) {}
     }
 
     private static ScaledListeners of(Class<?> bean) {
@@ -86,6 +90,7 @@ final class ScaledListenersTest {
                 .hasMessageContainingAll(
                         "Wrong.jms: it needs @RabbitListener",
                         "Wrong.later: it is asynchronous",
+"Wrong.measured: max-ongoing-requests must be a number",
                         "Wrong.retried: @RetryableTopic");
     }
 

@@ -1,5 +1,6 @@
 package io.swell.spring.settings;
 
+import io.swell.spring.SwellDeployment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -241,4 +242,11 @@ class NodeSettingsTest {
                         .getInt("swell.deployments.word-count.max-ongoing-requests"))
                 .isEqualTo(50);
     }
+
+@Test
+void theAnnotationCanAskForMeasuredSlots() {
+Config config = NodeSettings.read(environment, Map.of("word-count", SwellDeployment.AUTO), Optional.empty()).get();
+
+assertThat(SwellSettings.fromConfig(config).deployments().get(0).measuresSlots()).isTrue();
+}
 }
