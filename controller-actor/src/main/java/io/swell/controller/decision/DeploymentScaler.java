@@ -121,9 +121,9 @@ public final class DeploymentScaler {
         return slots;
     }
 
-    /** What was measured stays, unless the replicas get another size. */
+    
     void resize(SlotConfig size) {
-        slots = size.equals(slots.config()) ? slots : new DeploymentSlots(size);
+        slots = slots.with(size);
     }
 
     /** Null if replicas may not be taken away to find a bottleneck. */

@@ -30,7 +30,7 @@ public final class CallProfile {
         calls = kept * calls + use.calls() * window.seconds();
         waitingForCpu = kept * waitingForCpu + use.waitingForCpu() * window.seconds();
         worked = kept * worked + window.workedSeconds();
-        ended = kept * ended + (double) (window.answers() + window.failures());
+        ended = kept * ended + (double) window.answers(); // failures include calls that timed out in the queue
     }
 
     /** Whether a host has measured any call. */

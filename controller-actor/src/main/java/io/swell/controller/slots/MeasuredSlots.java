@@ -225,7 +225,7 @@ final class MeasuredSlots {
         pauseSeconds = 0;
     }
 
-    /** Continues from the slots that an earlier controller has given the hosts. */
+    /** Continues from the slots that the replicas have already. */
     void adopt(int found) {
         slots = Math.min(reach(), Math.max(slots, found));
     }
