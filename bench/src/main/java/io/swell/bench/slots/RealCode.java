@@ -3,14 +3,14 @@ package io.swell.bench.slots;
 import java.util.List;
 import java.util.Locale;
 
-/** The kinds of code that {@link RealSlots} runs, each with its load. */
+/** The kinds of code that {@link RealSlots} runs, each with its load. The rates are low, so that all that waits fits on two CPUs together. */
 enum RealCode {
-    BLOCKING(60, 0.001, 0.25, 200),
-    ASYNCHRONOUS(60, 0.001, 0.25, 200),
-    STREAM(15, 0.002, 3, 200),
+    BLOCKING(15, 0.001, 1, 200),
+    ASYNCHRONOUS(15, 0.001, 1, 200),
+    STREAM(4, 0.002, 4, 200),
 
     /** Each replica has a pool of ten connections. */
-    POSTGRES(80, 0.0005, 0.2, 10),
+    POSTGRES(25, 0.0005, 0.5, 10),
 
     COMPUTING(22, 0.05, 0, 1);
 
