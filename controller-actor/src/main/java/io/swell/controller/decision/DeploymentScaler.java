@@ -121,7 +121,6 @@ public final class DeploymentScaler {
         return slots;
     }
 
-    
     void resize(SlotConfig size) {
         slots = slots.with(size);
     }

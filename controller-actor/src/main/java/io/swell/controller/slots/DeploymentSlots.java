@@ -48,18 +48,18 @@ public final class DeploymentSlots {
     }
 
     /** Another configuration is measured anew, but from the present slots: five would stall a busy service. */
-public DeploymentSlots with(SlotConfig changed) {
-if (changed.equals(config)) {
-return this;
-}
-DeploymentSlots next = new DeploymentSlots(changed);
-if (next.measured != null) {
-next.measured.adopt(present());
-}
-return next;
-}
+    public DeploymentSlots with(SlotConfig changed) {
+        if (changed.equals(config)) {
+            return this;
+        }
+        DeploymentSlots next = new DeploymentSlots(changed);
+        if (next.measured != null) {
+            next.measured.adopt(present());
+        }
+        return next;
+    }
 
-public SlotConfig config() {
+    public SlotConfig config() {
         return config;
     }
 

@@ -113,8 +113,9 @@ class DeploymentSlotsTest {
         assertThat(slots.busyReplicas(2)).isEqualTo(2);
     }
 
-@Test
-void aChangeToAutoBeginsWithTheWrittenNumber() {
-assertThat(new DeploymentSlots(new SlotConfig(64, false, 1)).with(AUTO).present()).isEqualTo(64);
-}
+    @Test
+    void aChangeToAutoBeginsWithTheWrittenNumber() {
+        assertThat(new DeploymentSlots(new SlotConfig(64, false, 1)).with(AUTO).present())
+                .isEqualTo(64);
+    }
 }

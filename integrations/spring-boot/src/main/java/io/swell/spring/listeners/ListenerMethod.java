@@ -25,8 +25,8 @@ import org.springframework.scheduling.annotation.Async;
  */
 record ListenerMethod(String deployment, Method method, int slots) {
 
-static final String NEEDS_A_NUMBER = "max-ongoing-requests must be a number and not auto, since each slot is a consumer at the broker";
-
+    static final String NEEDS_A_NUMBER =
+            "max-ongoing-requests must be a number and not auto, since each slot is a consumer at the broker";
 
     private static final String RABBIT = "org.springframework.amqp.rabbit.annotation.RabbitListener";
     private static final String KAFKA = "org.springframework.kafka.annotation.KafkaListener";
@@ -71,7 +71,7 @@ static final String NEEDS_A_NUMBER = "max-ongoing-requests must be a number and 
                 "its bean must be a singleton that has no @SwellDeployment itself");
         int given = deployment.maxOngoingRequests();
         require(given != SwellDeployment.AUTO, NEEDS_A_NUMBER);
-int slots = given == 0 ? concurrency(new Attributes(listeners.get(0), beans), method) : given;
+        int slots = given == 0 ? concurrency(new Attributes(listeners.get(0), beans), method) : given;
         require(slots > 0, "its concurrency must be positive, was: " + slots);
         return new ListenerMethod(deployment.value(), method, slots);
     }

@@ -45,7 +45,7 @@ final class ScaledListener implements QueueConsumer {
 
     void start(BrokerAdapter broker, DeploymentConfig config) {
         ListenerMethod.require(!config.measuresSlots(), name() + ": " + ListenerMethod.NEEDS_A_NUMBER);
-PrefetchSetting setting = broker.prefetch();
+        PrefetchSetting setting = broker.prefetch();
         LOG.info(
                 "{} is the deployment {}: it has {} to {} replicas, each a container with a concurrency of {}. Swell lifts the containers' shutdown timeout, and {}.",
                 name(),

@@ -67,9 +67,9 @@ final class ScaledListenersTest {
         @KafkaListener(topics = "a")
         void retried(String message) {}
 
-@SwellDeployment(value = "d", maxOngoingRequests = SwellDeployment.AUTO)
-@KafkaListener(topics = "a")
-void measured(String message) {}
+        @SwellDeployment(value = "d", maxOngoingRequests = SwellDeployment.AUTO)
+        @KafkaListener(topics = "a")
+        void measured(String message) {}
     }
 
     private static ScaledListeners of(Class<?> bean) {
@@ -90,7 +90,7 @@ void measured(String message) {}
                 .hasMessageContainingAll(
                         "Wrong.jms: it needs @RabbitListener",
                         "Wrong.later: it is asynchronous",
-"Wrong.measured: max-ongoing-requests must be a number",
+                        "Wrong.measured: max-ongoing-requests must be a number",
                         "Wrong.retried: @RetryableTopic");
     }
 

@@ -1,6 +1,5 @@
 package io.swell.spring.settings;
 
-import io.swell.spring.SwellDeployment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
+import io.swell.spring.SwellDeployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,10 +243,12 @@ class NodeSettingsTest {
                 .isEqualTo(50);
     }
 
-@Test
-void theAnnotationCanAskForMeasuredSlots() {
-Config config = NodeSettings.read(environment, Map.of("word-count", SwellDeployment.AUTO), Optional.empty()).get();
+    @Test
+    void theAnnotationCanAskForMeasuredSlots() {
+        Config config = NodeSettings.read(environment, Map.of("word-count", SwellDeployment.AUTO), Optional.empty())
+                .get();
 
-assertThat(SwellSettings.fromConfig(config).deployments().get(0).measuresSlots()).isTrue();
-}
+        assertThat(SwellSettings.fromConfig(config).deployments().get(0).measuresSlots())
+                .isTrue();
+    }
 }
