@@ -8,9 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Limits the bytes of all requests that are not answered, and of all responses that are not read. Thread-safe.
  *
- * <p>A request takes memory as its bytes arrive, and waits if there is none. It gets bytes only while all that it still needs is
+ * <p>A request takes memory as its bytes arrive, and waits if there is none. It gets bytes only while all that it may still need is
  * free, so half-received bodies never block each other for good (the banker's algorithm). Requests begin in the order of their
- * arrival, and only when the rest of those under way fits beside them: otherwise many halves would fill the memory.
+ * arrival, and only when the announced rest of those under way fits beside them: otherwise many halves would fill the memory.
+ * Bodies of unknown size announce nothing, so all of them share the free memory in which one could grow to the largest size.
  */
 final class BodyMemory {
 
@@ -19,6 +20,9 @@ final class BodyMemory {
 
     /** A quarter of the memory is kept for requests up to this size, so that they do not wait behind large ones. */
     private static final int SMALL_BYTES = 16 * 1_024;
+
+    /** A body is modest if this many fit into that quarter. */
+    private static final int MODEST_BODIES = 16;
 
     /** A response has cost work already, so responses may take this many times the limit before one is dropped. */
     private static final int RESPONSE_FACTOR = 3;
@@ -81,11 +85,11 @@ final class BodyMemory {
          */
         boolean take(long more, long size) {
             synchronized (BodyMemory.this) {
-                if (size <= SMALL_BYTES && small + more <= limit - forLarge) {
+                if (small + more <= shareOfSmall(size)) {
                     small += more;
                     ownSmall += more;
                 } else if (mayTake()) {
-                    expect(ownLarge == 0 ? missing() - more : ownExpected - more);
+                    expect(ownLarge == 0 ? size - ownSmall - more : ownExpected - more);
                     large += more;
                     ownLarge += more;
                 } else {
@@ -97,6 +101,17 @@ final class BodyMemory {
                 }
                 return true;
             }
+        }
+
+        /** Modest bodies, and the beginnings of those of unknown size, pass large ones too, but leave memory for small ones. */
+        private long shareOfSmall(long size) {
+            long all = limit - forLarge;
+            if (most <= SMALL_BYTES) {
+                return all;
+            } else if (most <= all / MODEST_BODIES) {
+                return all * 3 / 4;
+            }
+            return size <= SMALL_BYTES ? all / 2 : 0;
         }
 
         private boolean mayTake() {

@@ -1,5 +1,7 @@
 package io.swell.http;
 
+import java.util.stream.IntStream;
+import java.util.function.Function;
 import static io.swell.http.Client.headFor;
 import static io.swell.http.Client.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -22,7 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** A node with a heap of 96 MB gets all kinds of bad input at once, while another caller goes on calling. */
+/** A node with a heap of 96 MB gets bad input and large uploads, while another caller goes on calling. */
 class SmallHeapIT {
 
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -44,15 +46,7 @@ class SmallHeapIT {
 
     @Test
     void badInputGetsAStatusAndOneLineWhileOthersAreServed() throws Exception {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try (ForkedJvm node = ForkedJvm.of(Main.class)
-                .jvmFlags("-Xmx96m", "-XX:+ExitOnOutOfMemoryError")
-                .start("node")) {
-            URI url = URI.create(node.awaitLine("the URL", LONG, line -> line.startsWith("url="))
-                    .substring(4));
-            AtomicBoolean isOver = new AtomicBoolean();
-            Future<Integer> served = threads.submit(() -> callUntil(isOver, url));
-
+servesOthersDuring(url -> {
             List<Callable<Integer>> bad = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 bad.add(() -> problem(url, "/shop/buy", "{\"item\": tea}", 400));
@@ -71,7 +65,41 @@ class SmallHeapIT {
             }
             bad.add(() -> tooSlow(url));
             bad.add(() -> unread(url));
-            for (Future<Integer> each : threads.invokeAll(bad, LONG.toSeconds(), SECONDS)) {
+return bad; });
+    }
+
+    @Test
+    void uploadsOfThreeTimesTheHeapAreAllAnsweredWhileOthersAreServed() throws Exception {
+        int letters = 2_000_000;
+        byte[] plain = ('"' + "x".repeat(letters) + '"').getBytes(UTF_8);
+        byte[] packed = new Gzip().add(List.of(plain), true);
+        servesOthersDuring(url -> IntStream.range(0, 150)
+                .<Callable<Integer>>mapToObj(i -> () -> {
+                    try (Client client = new Client(url)) {
+                        switch (i % 3) {
+                            case 0 -> client.send(headFor("/shop/length", plain.length)).send(plain);
+                            case 1 -> client.send(headFor("/shop/length", packed.length, "Content-Encoding: gzip")).send(packed);
+                            default -> client.send(Client.head("POST", "/shop/length", "Transfer-Encoding: chunked"))
+                                    .send(Integer.toHexString(plain.length) + "\r\n").send(plain).send("\r\n0\r\n\r\n");
+                        }
+                        assertThat(client.read().result().asInt()).isEqualTo(letters);
+                        return i;
+                    }
+                })
+                .toList());
+    }
+
+    private static void servesOthersDuring(Function<URI, List<Callable<Integer>>> clients) throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (ForkedJvm node = ForkedJvm.of(Main.class)
+                .jvmFlags("-Xmx96m", "-XX:+ExitOnOutOfMemoryError")
+                .start("node")) {
+            URI url = URI.create(node.awaitLine("the URL", LONG, line -> line.startsWith("url="))
+                    .substring(4));
+            AtomicBoolean isOver = new AtomicBoolean();
+            Future<Integer> served = threads.submit(() -> callUntil(isOver, url));
+
+            for (Future<Integer> each : threads.invokeAll(clients.apply(url), LONG.toSeconds(), SECONDS)) {
                 assertThat(each).as(node::tail).succeedsWithin(LONG);
             }
             isOver.set(true);
