@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * @param bytes not copied, so do not change them afterwards
- * @param mediaType such as {@code image/png}. For an upload it is what the caller claims
+ * @param mediaType such as {@code image/png}. For an upload it is what the caller claims, which may be a range of types
  * @param fileName empty for none. It has no folder and no control character, and at most 255 characters
  */
 @SuppressWarnings("ArrayRecordComponent") // a copy of megabytes for each access would cost more than the call
@@ -31,7 +31,7 @@ public record Blob(
     public static final String ANY_TYPE = "application/octet-stream";
 
     private static final Pattern MEDIA_TYPE =
-            Pattern.compile("[\\w!#$&^.+-]{1,127}/[\\w!#$&^.+-]{1,127}( {0,8};[ -~]{0,255})?");
+            Pattern.compile("[\\w!#$&^.+*-]{1,127}/[\\w!#$&^.+*-]{1,127}( {0,8};[ -~]{0,255})?");
     private static final Pattern FILE_NAME = Pattern.compile("(?!\\.\\.?$)[^/\\\\\\p{Cc}\\p{Zl}\\p{Zp}]{0,255}");
 
     /** @throws IllegalArgumentException if the media type or the file name breaks its rule */

@@ -85,7 +85,7 @@ record CallHeaders(CallContext context, CallOptions options, Duration timeout) {
     }
 
     /** Netty reads each byte of a header as a character. */
-    static String inUtf8(String value) {
+    private static String inUtf8(String value) {
         return new String(value.getBytes(ISO_8859_1), UTF_8);
     }
 

@@ -143,7 +143,7 @@ final class IncomingCall implements BodyFormat.FileDetails {
 
     @Override
     public String disposition() {
-        return CallHeaders.inUtf8(request.headers().get(HttpHeaderNames.CONTENT_DISPOSITION, ""));
+        return request.headers().get(HttpHeaderNames.CONTENT_DISPOSITION, "");
     }
 
     @Override

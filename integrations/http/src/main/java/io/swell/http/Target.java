@@ -1,6 +1,6 @@
 package io.swell.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.swell.shared.id.DeploymentId;
@@ -26,10 +26,10 @@ record Target(DeploymentId deployment, String method) {
         }
     }
 
-    /** The decoded parameters of the query. */
+    /** The parameters of the query, with a character for each byte. */
     static Map<String, List<String>> parameters(String uri) {
         try {
-            return new QueryStringDecoder(uri, UTF_8, true, Connection.LONGEST_LINE, true).parameters();
+            return new QueryStringDecoder(uri, ISO_8859_1, true, Connection.LONGEST_LINE, true).parameters();
         } catch (IllegalArgumentException e) {
             throw Problem.refusal(400, "the query", "must have two hexadecimal digits after each %", uri);
         }

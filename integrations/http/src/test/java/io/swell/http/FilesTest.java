@@ -136,6 +136,31 @@ class FilesTest {
                 .contains("\"status\":400", "must be given once");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KOI8-R       | чай  | ''                   | ''           | text/plain; Charset="koi8-r"
+            Shift_JIS    | 表示 | ; charset=Shift_JIS  | ''           | text/plain
+            windows-1251 | чай  | ''                   | windows-1251 | ''
+            ISO-8859-1   | thé  | ; charset=ISO-8859-1 | ''           | ''
+            UTF-8        | thé  | ; charset=ISO-8859-1 | ''           | ''
+            """)
+    void textIsReadInTheCharsetOfItsPartOrForm(String charset, String title, String ofForm, String hidden, String type) throws Exception {
+        String part = "\r\n--b\r\nContent-Disposition: form-data; name=";
+        String form = part + "pages[]; filename=1\r\nContent-Type: video/*\r\n\r\na"
+                + part + "title\r\nContent-Type: " + type + "\r\n\r\n" + title
+                + (hidden.isEmpty() ? "" : part + "_charset_\r\n\r\n" + hidden) + "\r\n--b--";
+
+        assertThat(text(post("/shop/merge", "multipart/form-data; boundary=b" + ofForm, form.getBytes(charset))))
+                .isEqualTo("\"" + title + "[Blob[1, video/*, 1 bytes]]\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/shop/merge?title=th%C3%A9", "/shop/merge?title=th%E9"})
+    void aFormTakesArgumentsFromItsUrl(String url) throws Exception {
+        assertThat(text(form(url, "name=pages", "a"))).startsWith("\"thé[Blob");
+        assertThat(text(form(url, "name=pages", "a", "name=title", "tea"))).contains("must be given once");
+    }
+
     @Test
     void aMissingFieldIsNamedWithoutTheRulesOfJson() throws Exception {
         assertThat(text(form("/shop/merge", "name=pages; filename=1", "a")))

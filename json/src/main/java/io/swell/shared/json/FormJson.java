@@ -1,5 +1,10 @@
 package io.swell.shared.json;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import java.nio.charset.Charset;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Locale;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JavaType;
@@ -49,6 +54,8 @@ final class FormJson {
         }
     }
 
+    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*+charset\\s*+=\\s*+\"?([^\\s\";]++)");
+
     private final PayloadJson json;
     private final List<Slot> slots;
     private final List<byte[]> files = new ArrayList<>();
@@ -83,7 +90,7 @@ final class FormJson {
                             .findFirst()
                             .map(Slot::name)
                             .orElse("")
-                    : item.name();
+                    : item.name().replaceFirst("\\[]$", ""); // as axios and jQuery name the elements of a list
             byName.computeIfAbsent(name, it -> new ArrayList<>()).add(item);
         }
         StringJoiner members = new StringJoiner(",", "{", "}");
@@ -156,20 +163,29 @@ final class FormJson {
 
     /** Text needs no quotes in a form, so it is JSON only if it says so, or if its slot is not for text and it is well-formed. */
     private String text(Item item, Slot slot) {
-        String text;
-        try {
-            text = UTF_8.newDecoder().decode(ByteBuffer.wrap(item.bytes())).toString();
-        } catch (CharacterCodingException e) {
-            throw BadInput.of(slot.name(), "must be text in UTF-8", item.bytes().length + " other bytes");
-        }
+        String text = decoded(item, slot);
         JavaType type = slot.element();
         boolean isForText = type.isTypeOrSubTypeOf(CharSequence.class) || type.isEnumType();
-        if ((!isForText || item.mediaType().startsWith("application/json"))
+        if ((!isForText || item.mediaType().toLowerCase(Locale.ROOT).startsWith("application/json"))
                 && json.whyNotJson(text).isEmpty()) {
             return text;
         }
         boolean isCheckbox = text.equals("on") && (type.hasRawClass(boolean.class) || type.hasRawClass(Boolean.class));
         return isCheckbox ? "true" : quoted(text);
+    }
+
+    private static String decoded(Item item, Slot slot) {
+        Matcher declared = CHARSET.matcher(item.mediaType());
+        String name = declared.find() ? declared.group(1) : UTF_8.name();
+        try {
+            Charset charset = Charset.forName(name);
+            String text = (charset.equals(US_ASCII) ? UTF_8 : charset).newDecoder().decode(ByteBuffer.wrap(item.bytes())).toString();
+            return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw BadInput.of(slot.name(), "must be text in " + name + ", or name its charset in Content-Type", item.bytes().length + " other bytes");
+        } catch (IllegalArgumentException e) {
+            throw BadInput.of(slot.name(), "must have a known charset, such as UTF-8", name);
+        }
     }
 
     private static String quoted(String text) {

@@ -36,7 +36,7 @@ public final class BodyFormat {
     public BodyFormat(String contentType) {
         this.contentType = contentType;
         this.type = HeaderValue.parse(contentType);
-        this.charset = isJson() || isDefault() ? charset(type.parameter("charset")) : UTF_8;
+        this.charset = isJson() || isDefault() || isForm() ? charset(type.parameter("charset")) : UTF_8;
         String boundary = type.parameter("boundary");
         if (isForm() && (boundary.isEmpty() || boundary.length() > LONGEST_BOUNDARY)) {
             throw new BadBody(
@@ -66,7 +66,7 @@ public final class BodyFormat {
         return DEFAULT_TYPES.contains(type.value());
     }
 
-    /** What goes with a file that is the whole body: its {@code Content-Disposition}, and the parameters of the URL. */
+    /** The {@code Content-Disposition} of an upload and the parameters of its URL, with a character for each byte. */
     public interface FileDetails {
         String disposition();
 
@@ -82,7 +82,7 @@ public final class BodyFormat {
         if (isJson()) {
             return JsonCall.of(text(bytes, size).orElseThrow(() -> new BadBody(400, notText())));
         } else if (isForm()) {
-            return form(bytes, size);
+            return upload(parts(bytes, size), details, "");
         } else if (!isDefault()) {
             return file(bytes, size, details, "");
         }
@@ -94,41 +94,42 @@ public final class BodyFormat {
 
     /** The call for a body that {@link #isForm}. */
     public JsonCall form(byte[] bytes, int size) {
-        return JsonCall.of(new Upload(Multipart.split(bytes, size, type.parameter("boundary")), ""));
+        return JsonCall.of(new Upload(parts(bytes, size), ""));
+    }
+
+    private List<Upload.Item> parts(byte[] bytes, int size) {
+        List<FormPart> parts = Multipart.split(bytes, size, type.parameter("boundary"));
+        Charset ofForm = parts.stream().flatMap(part -> part.charsetOfForm().stream()).findFirst().map(BodyFormat::charset).orElse(charset);
+        return parts.stream().filter(part -> part.charsetOfForm().isEmpty()).map(part -> part.item(ofForm)).toList();
     }
 
     private JsonCall file(byte[] bytes, int size, FileDetails details, String notJson) {
-        List<Upload.Item> items = new ArrayList<>();
-        items.add(new Upload.Item(
+        Upload.Item file = new Upload.Item(
                 "",
                 size == bytes.length ? bytes : Arrays.copyOf(bytes, size),
                 isDefault() && !type.value().equals("text/plain") ? "" : contentType.strip(),
-                HeaderValue.parse(details.disposition()).fileName()));
-        details.parameters()
-                .forEach((name, values) ->
-                        values.forEach(value -> items.add(new Upload.Item(name, value.getBytes(UTF_8), "", ""))));
+                HeaderValue.parse(Encodings.text(details.disposition(), UTF_8)).fileName());
+        return upload(List.of(file), details, notJson);
+    }
+
+    private static JsonCall upload(List<Upload.Item> ofBody, FileDetails details, String notJson) {
+        List<Upload.Item> items = new ArrayList<>(ofBody);
+        details.parameters().forEach((name, values) -> {
+            for (String value : values) {
+                items.add(new Upload.Item(Encodings.text(name, UTF_8), Encodings.text(value, UTF_8).getBytes(UTF_8), "", ""));
+            }
+        });
         return JsonCall.of(new Upload(items, notJson));
     }
 
     /** Empty if the bytes are not of the charset. */
     private Optional<String> text(byte[] bytes, int size) {
         Charset actual = hasMarkOfUtf16(bytes, size) && charset.equals(UTF_8) ? UTF_16 : charset;
-        if (!isValid(ByteBuffer.wrap(bytes, 0, size), actual)) {
+        if (!Encodings.isValid(ByteBuffer.wrap(bytes, 0, size), actual)) {
             return Optional.empty();
         }
         String text = new String(bytes, 0, size, actual);
         return Optional.of(text.startsWith("\uFEFF") ? text.substring(1) : text);
-    }
-
-    /** Decodes piece by piece, so that a large file is recognized by its first bytes and is not copied. */
-    private static boolean isValid(ByteBuffer bytes, Charset charset) {
-        CharsetDecoder decoder = charset.newDecoder();
-        CharBuffer piece = CharBuffer.allocate(Math.min(bytes.remaining() + 2, 4_096));
-        CoderResult result;
-        do {
-            result = decoder.decode(bytes, piece.clear(), true);
-        } while (result.isOverflow());
-        return !result.isError();
     }
 
     private String notText() {
