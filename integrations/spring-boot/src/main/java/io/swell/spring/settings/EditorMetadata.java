@@ -1,5 +1,6 @@
 package io.swell.spring.settings;
 
+import io.swell.shared.config.properties.KnownKeys;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;

@@ -1,5 +1,7 @@
 package io.swell.spring.settings;
 
+import io.swell.shared.config.properties.PropertyValues;
+import io.swell.shared.config.properties.PropertyTree;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
@@ -72,15 +74,7 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
     /** @param sources that with the lowest precedence first */
     private static Config properties(
             List<PropertySource<?>> sources, ConfigurableEnvironment environment, Config defaults) {
-        PropertyTree tree =
-                new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
-        for (PropertySource<?> source : sources) {
-            Property.allOf(source).forEach(property -> tree.add(source.getName(), property));
-        }
-        PropertyValues values = new PropertyValues(environment);
-        ConfigObject root = (ConfigObject) tree.toConfig(values);
-        values.requireResolved();
-        return root.toConfig();
+        return PropertyTree.merge(sources.stream().map(SourceProperties::of).toList(), defaults, environment::resolveRequiredPlaceholders);
     }
 
     private static List<PropertySource<?>> flatten(Iterable<PropertySource<?>> sources) {

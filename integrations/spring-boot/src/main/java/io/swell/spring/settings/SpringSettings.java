@@ -1,5 +1,6 @@
 package io.swell.spring.settings;
 
+import io.swell.shared.config.properties.PropertyValues;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;

@@ -1,4 +1,4 @@
-package io.swell.spring.settings;
+package io.swell.shared.config.properties;
 
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param path with {@code *} for a name of the user's; empty for the root
  * @param value the default; null if there is none
  */
-record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue value) {
+public record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue value) {
 
     /** Sections whose entries the user names, and the key of an entry's defaults. */
-    static final Map<String, String> ENTRY_DEFAULTS = Map.of(
+    public static final Map<String, String> ENTRY_DEFAULTS = Map.of(
             "swell.deployments", "deployment-defaults",
             "swell.node-pools", "node-pool-defaults",
             "swell.budgets.*.deployments", "budget-defaults");
@@ -39,7 +39,7 @@ record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue value) {
     }
 
     /** The form in which spellings of one key are equal. */
-    static String uniform(String key) {
+    public static String uniform(String key) {
         return key.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 

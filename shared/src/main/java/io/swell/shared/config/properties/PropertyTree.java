@@ -1,5 +1,9 @@
-package io.swell.spring.settings;
+package io.swell.shared.config.properties;
 
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.Config;
+import java.util.function.UnaryOperator;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
@@ -17,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Properties as a tree, merged by Spring's rules: all spellings of a key are one, a later source overrides an earlier one, and a
  * list comes from one source.
  */
-final class PropertyTree {
+public final class PropertyTree {
 
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
@@ -28,18 +32,33 @@ final class PropertyTree {
     private @Nullable Object value;
 
     /** The source of the children if they are elements of a list; otherwise null. */
-    private @Nullable String listSource;
+    private @Nullable Integer listSource;
 
-    PropertyTree(KnownKeys known, ConfigOrigin origin) {
+    private PropertyTree(KnownKeys known, ConfigOrigin origin) {
         this.known = known;
         this.origin = origin;
     }
 
-    /** Call it for the source with the lowest precedence first. */
-    void add(String source, Property property) {
-        if (!property.isVariable() || isMeantForNode(property.words())) {
-            add(source, property, property.words());
+    /**
+     * The configuration that the sources give together.
+     *
+     * @param sources that with the lowest precedence first
+     * @param defaults resolved; they give the spelling and type of each key
+     * @param placeholders replaces them in a text, or throws {@link IllegalArgumentException}
+     */
+    public static Config merge(List<List<Property>> sources, Config defaults, UnaryOperator<String> placeholders) {
+        PropertyTree tree = new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
+        for (int source = 0; source < sources.size(); source++) {
+            for (Property property : sources.get(source)) {
+                if (!property.isVariable() || tree.isMeantForNode(property.words())) {
+                    tree.add(source, property, property.words());
+                }
+            }
         }
+        PropertyValues values = new PropertyValues(placeholders);
+        ConfigObject root = (ConfigObject) tree.toConfig(values);
+        values.requireResolved();
+        return root.toConfig();
     }
 
     /** Variables such as SWELL_LOG_LEVEL belong to scripts. Below a section of Swell, a wrong key is passed on to be refused. */
@@ -60,7 +79,7 @@ final class PropertyTree {
         return place.keys().isEmpty();
     }
 
-    private void add(String source, Property property, List<String> words) {
+    private void add(Integer source, Property property, List<String> words) {
         if (words.isEmpty()) {
             set(property);
             return;
@@ -119,7 +138,7 @@ final class PropertyTree {
         return Optional.empty();
     }
 
-    ConfigValue toConfig(PropertyValues values) {
+    private ConfigValue toConfig(PropertyValues values) {
         if (children.isEmpty() && value != null) {
             return values.convert(value, known, origin);
         }

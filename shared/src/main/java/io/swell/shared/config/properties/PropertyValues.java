@@ -1,4 +1,4 @@
-package io.swell.spring.settings;
+package io.swell.shared.config.properties;
 
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.PropertyResolver;
+import java.util.function.UnaryOperator;
 
 /** Converts the value of a property as Spring would. The key's default says which type it needs; the node checks the rest. */
-final class PropertyValues {
+public final class PropertyValues {
 
     /** Spring counts these units in powers of 1,024, and HOCON in powers of 1,000. */
     private static final Pattern DATA_SIZE = Pattern.compile("^(\\d+)\\s*([KMGT])B$");
 
-    private final PropertyResolver placeholders;
+    private final UnaryOperator<String> placeholders;
     private final List<ConfigProblem> problems = new ArrayList<>();
 
-    PropertyValues(PropertyResolver placeholders) {
+    PropertyValues(UnaryOperator<String> placeholders) {
         this.placeholders = placeholders;
     }
 
@@ -38,7 +38,7 @@ final class PropertyValues {
                         : value.toString().isEmpty();
     }
 
-    static String text(ConfigOrigin origin) {
+    public static String text(ConfigOrigin origin) {
         return origin.description().replaceFirst(": (\\d+)$", ":$1");
     }
 
@@ -57,7 +57,7 @@ final class PropertyValues {
 
     private String resolve(String text, KnownKeys place, ConfigOrigin origin) {
         try {
-            return placeholders.resolveRequiredPlaceholders(text);
+            return placeholders.apply(text);
         } catch (IllegalArgumentException e) {
             problems.add(new ConfigProblem(place.path(), "has a placeholder without a value", text, text(origin)));
             return text;

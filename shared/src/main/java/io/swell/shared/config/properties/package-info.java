@@ -1,0 +1,5 @@
+/** Turns properties into configuration by Spring's rules, for the starter and the commands alike. */
+@NullMarked
+package io.swell.shared.config.properties;
+
+import org.jspecify.annotations.NullMarked;
