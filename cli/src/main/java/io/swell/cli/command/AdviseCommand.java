@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.ReplayText;
@@ -86,7 +87,7 @@ final class AdviseCommand extends Subcommand {
                 streams().err());
         Path file = configuration(flags);
         CheckedFiles.deploymentsWithoutHandlers(file, streams().err()).forEach(CheckedFiles::requirePolicy);
-        return files.apply(ConfigurationFile.read(file).settings()).adviseOnIdle(sources);
+        return files.apply(SettingsFiles.read(file).settings()).adviseOnIdle(sources);
     }
 
     private Path configuration(Flags flags) {
@@ -102,7 +103,7 @@ final class AdviseCommand extends Subcommand {
         Path file = configuration(flags);
         DeploymentConfig present = CheckedFiles.choose(file, name, streams().err());
         CheckedFiles.requirePolicy(present);
-        Replay replay = files.apply(ConfigurationFile.read(file).settings());
+        Replay replay = files.apply(SettingsFiles.read(file).settings());
         Replayer replayer = replay.of(present);
         if (!node.json()) {
             streams().out().println(ReplayText.coldStart(replay));

@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.cli.operate.Apply;
 import io.swell.cli.operate.Apply.Canary;
@@ -104,7 +105,7 @@ final class ApplyCommand extends Subcommand {
                         flags.share("--canary", share, 0.5),
                         flags.duration("--for", Objects.requireNonNullElse(canaryTime, "5m"))));
         NodeConnection connection = node.connect(flags);
-        ConfigurationFile read = ConfigurationFile.read(file);
+        ConfigurationFile read = SettingsFiles.read(file);
         boolean hasOnlyPools = read.hasOnlyPools();
         if (prune && hasOnlyPools) {
             throw BadInput.of("--prune", "needs a file that declares deployments, since it removes all others", file);

@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.doctor.MessageClasses;
 import io.swell.cli.doctor.NodeSetup;
@@ -42,7 +43,7 @@ final class CheckCommand extends Subcommand {
     /** What {@code doctor} finds on any machine. Not errors, since flags or code may complete the file. */
     private List<String> findings(List<DeploymentConfig> deployments) {
         try {
-            NodeSetup setup = NodeSetup.of(ConfigurationFile.read(file).config(), false, Optional.empty());
+            NodeSetup setup = NodeSetup.of(SettingsFiles.read(file).config(), false, Optional.empty());
             CheckedFiles.checkProviders(setup.pools(), setup.config());
             ClassLoader loader = Thread.currentThread().getContextClassLoader();
             return Stream.concat(

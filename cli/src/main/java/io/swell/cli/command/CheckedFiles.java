@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
@@ -46,8 +47,11 @@ final class CheckedFiles {
 
     private static List<DeploymentConfig> deployments(
             Path file, Function<ConfigurationFile, List<String>> naming, PrintStream err) {
-        ConfigurationFile read = ConfigurationFile.read(file);
+        ConfigurationFile read = SettingsFiles.read(file);
         read.notes().forEach(note -> err.println("note: " + note)); // first, since they may explain an error
+        if (SettingsFiles.isOfSpring(file)) {
+            err.println("note: annotations are not read; if a @SwellDeployment sets maxOngoingRequests, set it in " + file + " too");
+        }
         List<String> problems = naming.apply(read);
         SwellSettings settings;
         try {
@@ -85,8 +89,8 @@ final class CheckedFiles {
     }
 
     /** The given file, or {@code application.conf} if it exists. */
-    static Optional<ConfigurationFile> orDefault(Optional<Path> file) {
-        return file.or(() -> Optional.of(DEFAULT).filter(Files::exists)).map(ConfigurationFile::read);
+    static Optional<Path> orDefault(Optional<Path> file) {
+        return file.or(() -> Optional.of(DEFAULT).filter(Files::exists));
     }
 
     /** The problems of a wrong configuration or other bad input; none for any other failure. */

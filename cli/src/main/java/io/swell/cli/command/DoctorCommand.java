@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.doctor.MessageClasses;
 import io.swell.cli.doctor.NodeSetup;
@@ -46,7 +47,7 @@ final class DoctorCommand extends Subcommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "Configuration (default: --config, or application.conf, here or in src/main/resources).")
+            description = "Configuration (default: --config, or application.conf, .yaml or .properties, here or in src/main/resources).")
     private @Nullable Path file;
 
     @Mixin
@@ -71,7 +72,7 @@ final class DoctorCommand extends Subcommand {
                 named.or(given::config).or(() -> given.url().isPresent() ? Optional.empty() : usualFile());
         Optional<ServiceClassPath> classPath = UserClasses.given().map(ServiceClassPath::new);
         if (config.isEmpty() && classPath.isEmpty() && given.url().isEmpty()) {
-            throw new BadInput(List.of("no application.conf is here: give FILE, --class-path or --url"));
+            throw new BadInput(List.of("no application.conf, .yaml or .properties is here: give FILE, --class-path or --url"));
         }
 
         Optional<ServiceClassPath> service = classPath.filter(ServiceClassPath::isOfService);
@@ -87,21 +88,21 @@ final class DoctorCommand extends Subcommand {
     }
 
     private static Optional<Path> usualFile() {
-        return Stream.of("application.conf", "src/main/resources/application.conf")
+        return SettingsFiles.ofSpringProject().or(() -> Stream.of("application.conf", "src/main/resources/application.conf")
                 .map(Path::of)
                 .filter(Files::exists)
-                .findFirst();
+                .findFirst());
     }
 
     /** Returns the file's deployments; none if they cannot be read. */
     private List<DeploymentConfig> examineFile(Path path, Optional<ServiceClassPath> service, NodeChoice.Given given) {
         examined.add(path.toString());
         try {
-            ConfigurationFile read = ConfigurationFile.read(path);
+            ConfigurationFile read = SettingsFiles.read(path);
             findings.addAll(read.notes());
             findings.addAll(CheckedFiles.namingProblems(read));
             Optional<String> name = Optional.ofNullable(system);
-            NodeSetup setup = service.map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
+            NodeSetup setup = service.filter(any -> !SettingsFiles.isOfSpring(path)).map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
                     .orElseGet(() -> NodeSetup.of(read.config(), false, name));
             findings.addAll(setup.findings());
             SwellSettings settings = SwellSettings.fromConfig(setup.config());

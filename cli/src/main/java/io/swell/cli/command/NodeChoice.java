@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.cli.operate.NodeConnection;
@@ -31,7 +32,7 @@ final class NodeChoice {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "HOCON with swell.management (default: application.conf).")
+            description = "File with swell.management (default: application.conf, or Spring's settings).")
     private @Nullable Path config;
 
     @Option(
@@ -84,7 +85,7 @@ final class NodeChoice {
     /** URL of a node with this configuration, from its own machine. */
     private static URI configuredUrl(Optional<Path> file) {
         Config written =
-                CheckedFiles.orDefault(file).map(ConfigurationFile::config).orElse(ConfigFactory.empty());
+                CheckedFiles.orDefault(file).or(SettingsFiles::ofSpringProject).map(SettingsFiles::readManagement).map(ConfigurationFile::config).orElse(ConfigFactory.empty());
         ManagementSettings management =
                 SwellSettings.fromConfig(NodeMain.withDefaults(written)).management();
         if (management.port() == 0) {

@@ -1,5 +1,6 @@
 package io.swell.cli.command;
 
+import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.node.NodeMain;
@@ -81,7 +82,7 @@ final class RunNodeCommand extends Subcommand {
                     "akka.cluster.seed-nodes",
                     seedNodes.stream().map(system::concat).toList());
         }
-        Optional<ConfigurationFile> read = CheckedFiles.orDefault(file);
+        Optional<ConfigurationFile> read = CheckedFiles.orDefault(file).map(SettingsFiles::read);
         read.ifPresent(it -> it.notes().forEach(note -> streams().err().println("note: " + note)));
         Config written = read.map(ConfigurationFile::config).orElse(ConfigFactory.empty());
         return NodeMain.withDefaults(ConfigFactory.parseMap(given).withFallback(written));

@@ -1,5 +1,6 @@
 package io.swell.cli.simulate;
 
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.cli.table.TraceFiles;
 import io.swell.cli.table.TraceOptions;
 import io.swell.cli.text.Progress;
@@ -82,7 +83,7 @@ public final class ClusterPlay {
     }
 
     private static SwellSettings settings(Path file, Map<String, String> values, Duration nodeStart) {
-        SwellSettings declared = ConfigurationFile.read(file).settings();
+        SwellSettings declared = SettingsFiles.read(file).settings();
         if (declared.nodePools().isEmpty()) {
             throw BadInput.of("--node-start", "needs a pool under swell.node-pools in " + file, "none");
         }
@@ -97,7 +98,7 @@ public final class ClusterPlay {
             }
             overrides.put(pool.path() + ".start-time", nodeStart.toMillis() + "ms");
         }
-        return ConfigurationFile.read(file).settings(overrides, "--set");
+        return SettingsFiles.read(file).settings(overrides, "--set");
     }
 
     /** Those with replicas, as {@code --set} has changed them. */

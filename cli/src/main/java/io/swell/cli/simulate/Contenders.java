@@ -1,5 +1,6 @@
 package io.swell.cli.simulate;
 
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
@@ -155,7 +156,7 @@ public final class Contenders {
         Map<String, String> overrides = new LinkedHashMap<>();
         values.forEach((key, value) -> overrides.put(fullKey(key), value));
         setPoint.forEach((key, value) -> overrides.put(fullKey(key), String.valueOf(value)));
-        return ConfigurationFile.read(file).settings(overrides, setPoint.isEmpty() ? "--set" : "--sweep");
+        return SettingsFiles.read(file).settings(overrides, setPoint.isEmpty() ? "--set" : "--sweep");
     }
 
     private String fullKey(String key) {

@@ -64,6 +64,11 @@ public final class ConfigurationFile {
                 () -> Files.isRegularFile(file) ? parse(file) : PIPES.computeIfAbsent(file, ConfigurationFile::parse));
     }
 
+    /** For a file of another format, whose content the caller has read. */
+    public static ConfigurationFile of(Path file, Config content, List<String> notes) {
+        return new ConfigurationFile(file, content, notes);
+    }
+
     private static ConfigurationFile parse(Path file) {
         HoconFiles files = new HoconFiles();
         try {

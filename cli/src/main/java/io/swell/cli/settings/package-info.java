@@ -1,0 +1,5 @@
+/** Reads the settings of a Spring application without Spring, whose jars would hide those of {@code --class-path}. */
+@NullMarked
+package io.swell.cli.settings;
+
+import org.jspecify.annotations.NullMarked;
