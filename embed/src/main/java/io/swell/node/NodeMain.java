@@ -46,6 +46,7 @@ public final class NodeMain {
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell.cluster} is wrong
      */
     public static Config withDefaults(Config operators) {
+        MergedJar.requireDefaults();
         Config configured =
                 ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")

@@ -1,5 +1,6 @@
 package io.swell.cli.doctor;
 
+import io.swell.node.MergedJar;
 import akka.actor.ActorSystem;
 import io.swell.Swell;
 import io.swell.node.ScalaBuilds;
@@ -41,7 +42,7 @@ public record ServiceClassPath(URLClassLoader entries) {
             return List.of();
         }
         try (URLClassLoader alone = new URLClassLoader(entries.getURLs(), null)) {
-            Optional<String> problem = ScalaBuilds.problemOf(alone);
+            Optional<String> problem = ScalaBuilds.problemOf(alone).or(() -> has(Swell.class) ? MergedJar.problemOf(alone) : Optional.empty());
             if (problem.isPresent()) {
                 return List.of(problem.get());
             }

@@ -1,5 +1,6 @@
 package io.swell.node.management;
 
+import io.swell.shared.input.BadInput;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -54,6 +55,7 @@ public final class ManagementEndpoint {
      * @throws io.swell.shared.config.InvalidConfiguration if not
      */
     public static void check(ManagementSettings settings) {
+if (settings.enabled()) { requireOwnParts(); }
         if (settings.enabled()) {
             settings.tokenFile().ifPresent(TokenFile::open);
         }
@@ -72,8 +74,7 @@ public final class ManagementEndpoint {
         ManagementSettings settings = process.management();
         ControllerClient client = new ControllerClient(system, controller, settings.controllerTimeout());
         List<ManagementPart.Answers> parts =
-                ServiceLoader.load(ManagementPart.class, ManagementEndpoint.class.getClassLoader()).stream()
-                        .map(part -> part.get().start(system, process, client))
+                parts().stream().map(part -> part.start(system, process, client))
                         .toList();
         AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
         ManagementRoutes routes = new ManagementRoutes(
@@ -159,5 +160,20 @@ public final class ManagementEndpoint {
             cause = cause.getCause();
         }
         return cause;
+    }
+
+    private static List<ManagementPart> parts() {
+        return ServiceLoader.load(ManagementPart.class, ManagementEndpoint.class.getClassLoader()).stream().map(ServiceLoader.Provider::get).toList();
+    }
+
+    /** Three of Swell's jars register a part in a file of the same name. A merged jar could silently lose its health checks. */
+    private static void requireOwnParts() {
+        List<String> found = parts().stream().map(part -> part.getClass().getName()).toList();
+        for (String own : List.of("io.swell.node.health.HealthPart", "io.swell.node.page.PagePart", "io.swell.node.prometheus.MetricsPart")) {
+            if (!found.contains(own) && ManagementEndpoint.class.getResource("/" + own.replace('.', '/') + ".class") != null) {
+                throw new BadInput(List.of("META-INF/services lacks " + own + ": a merged jar must append those files. Add a"
+                        + " ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar; see docs/one-jar.md"));
+            }
+        }
     }
 }
