@@ -261,7 +261,7 @@ abstract class LibraryChecks {
         catalogue().register(author);
 
         assertThat(author.id == null).isEqualTo(way == Way.TWO_PROCESSES);
-        assertNamed(output, "JPA entities as arguments and results", "Catalogue.register has the entity Author");
+        assertNamed(output, "JPA entities as arguments and results", "Catalogue passes JPA entities (Author");
     }
 
     @Test

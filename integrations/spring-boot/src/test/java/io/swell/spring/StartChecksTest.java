@@ -211,10 +211,10 @@ class StartChecksTest {
 
         assertThat(List.of(
                         "Reader(shelf) injects the class UnchangedShelf",
-                        "Lending.lendAll is @Transactional and calls Shelf.lend, which",
-                        " is @Transactional and calls ",
-                        "Shelf.authors has the entity Author",
-                        "Shelf.lend has the entity Book",
+                        "Leave UnchangedShelf a @Service",
+"deployment=shelf",
+"Shelf cannot join the transaction of Lending.lendAll;",
+"Shelf passes JPA entities (Author, Book) in authors, lend.",
                         "UnchangedShelf: @RestController has no effect",
                         "UnchangedShelf: the scope request has no effect",
                         "UnchangedShelf: Ordered does not order the client",

@@ -40,7 +40,7 @@ public final class ExceptionRules {
 
     /** Second parts of package names that many organisations share, as in {@code io.github.name} and {@code uk.co.name}. */
     private static final Set<String> SHARED_DOMAINS =
-            Set.of("github", "gitlab", "bitbucket", "apache", "eclipse", "co", "com", "org", "net", "ac", "edu", "gov");
+            Set.of("github", "gitlab", "bitbucket", "apache", "eclipse", "springframework", "co", "com", "org", "net", "ac", "edu", "gov");
 
     private static final int LONGEST_TOP_LEVEL_DOMAIN = 3;
 

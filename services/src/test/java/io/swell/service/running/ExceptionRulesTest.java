@@ -106,7 +106,8 @@ class ExceptionRulesTest {
         "io.github.acme.errors, io.github.acme",
         "uk.co.acme.errors, uk.co.acme",
         "org.apache.lucene.index, org.apache.lucene",
-        "shop.errors, shop",
+        "org.springframework.samples.vets, org.springframework.samples",
+"shop.errors, shop",
         "app, app",
         "'', ''"
     })

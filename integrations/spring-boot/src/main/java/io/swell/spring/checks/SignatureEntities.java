@@ -1,5 +1,6 @@
 package io.swell.spring.checks;
 
+import java.util.Optional;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -22,28 +23,30 @@ final class SignatureEntities {
 
     private SignatureEntities() {}
 
-    /** One sentence for each method that has an entity. */
-    static List<String> of(Class<?> service) {
-        return Stream.of(service.getMethods())
-                .filter(method -> !Modifier.isStatic(method.getModifiers()))
-                .sorted(Comparator.comparing(Method::getName))
-                .flatMap(method -> describe(service, method))
-                .distinct()
-                .toList();
+    /** One sentence about all methods; empty if none has an entity. */
+    static Optional<String> of(Class<?> service) {
+        Set<String> methods = new TreeSet<>();
+        Set<String> all = new TreeSet<>();
+        for (Method method : service.getMethods()) {
+            Set<String> entities = Modifier.isStatic(method.getModifiers()) ? Set.of() : entitiesOf(service, method);
+            if (!entities.isEmpty()) {
+                methods.add(method.getName());
+                all.addAll(entities);
+            }
+        }
+        return methods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(service.getSimpleName() + " passes JPA entities (" + BeanAdvice.some(all) + ") in " + BeanAdvice.some(methods)
+                        + ". Another node gets a detached copy, so lazy relations fail, and changes and generated ids are lost; use records");
     }
 
-    private static Stream<String> describe(Class<?> service, Method method) {
+    private static Set<String> entitiesOf(Class<?> service, Method method) {
         SignatureEntities search = new SignatureEntities();
         search.visit(ResolvableType.forMethodReturnType(method, service));
         for (int i = 0; i < method.getParameterCount(); i++) {
             search.visit(ResolvableType.forMethodParameter(method, i, service));
         }
-        return search.entities.isEmpty()
-                ? Stream.empty()
-                : Stream.of(service.getSimpleName() + "." + method.getName() + " has the entity "
-                        + String.join(" and ", search.entities)
-                        + " in its signature. Another node gets a detached copy, so lazy relations fail, and changes"
-                        + " and generated ids are lost; use a record");
+        return search.entities;
     }
 
     private void visit(ResolvableType type) {

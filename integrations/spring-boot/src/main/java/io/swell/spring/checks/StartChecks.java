@@ -1,5 +1,7 @@
 package io.swell.spring.checks;
 
+import java.util.LinkedHashSet;
+import java.util.Optional;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.DeploymentConfig;
@@ -31,25 +33,22 @@ public record StartChecks(
 
     /** The node may refuse to start, and the same attempt should name everything else that must change. */
     public void beforeNode(List<Class<?>> calledServices) {
-        warnOfTransactionalCallers(calledServices);
+        Set<Class<?>> elsewhere = new LinkedHashSet<>(calledServices);
         for (DeploymentBean bean : deployments) {
-            Stream.concat(
-                            bean.service().stream().flatMap(service -> SignatureEntities.of(service).stream()),
-                            BeanDifferences.of(
-                                    bean, beans, settings.propagatesUser().orElse(false))
-                                    .stream())
-                    .forEach(difference -> LOG.warn("{}. deployment={}", difference, bean.deployment()));
+            bean.service().ifPresent(elsewhere::remove);
+            List<String> obstacles = Stream.of(bean.service().flatMap(SignatureEntities::of), bean.service().flatMap(this::transactionalCallers))
+                    .flatMap(Optional::stream)
+                    .toList();
+            List<String> differences = BeanDifferences.of(bean, beans, settings.propagatesUser().orElse(false));
+            BeanAdvice.of(bean.type().getSimpleName(), bean.deployment(), obstacles, differences).ifPresent(advice -> LOG.warn("{}", advice));
         }
+        elsewhere.forEach(service -> transactionalCallers(service).ifPresent(callers -> LOG.warn("{}.", callers)));
     }
 
-    private void warnOfTransactionalCallers(List<Class<?>> calledServices) {
-        if (settings.callsInTransactions() != InTransaction.ALLOW
-                && ClassUtils.isPresent(
-                        "org.springframework.transaction.TransactionDefinition", StartChecks.class.getClassLoader())) {
-            Set<Class<?>> services = new HashSet<>(calledServices);
-            deployments.forEach(bean -> bean.service().ifPresent(services::add));
-            TransactionalCallers.of(beans, services).forEach(caller -> LOG.warn("{}.", caller));
-        }
+    private Optional<String> transactionalCallers(Class<?> service) {
+        boolean isChecked = settings.callsInTransactions() != InTransaction.ALLOW
+                && ClassUtils.isPresent("org.springframework.transaction.TransactionDefinition", StartChecks.class.getClassLoader());
+        return isChecked ? TransactionalCallers.of(beans, service) : Optional.empty();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.swell.spring.checks;
 
+import java.util.Optional;
 import io.swell.spring.beans.InjectionPoints;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,22 +52,24 @@ final class TransactionalCallers extends ClassVisitor {
         this.type = type;
     }
 
-    /** One sentence for each such method. */
-    static List<String> of(ConfigurableListableBeanFactory beans, Collection<Class<?>> services) {
-        return Stream.of(beans.getBeanDefinitionNames())
+    /** One sentence about all such callers of a service; empty if it has none. */
+    static Optional<String> of(ConfigurableListableBeanFactory beans, Class<?> service) {
+        List<String> callers = Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> InjectionPoints.of(name, beans).stream()
                         .anyMatch(point ->
-                                services.contains(InjectionPoints.typeOf(point).toClass())))
+                                service.equals(InjectionPoints.typeOf(point).toClass())))
                 .map(name -> beans.getType(name, false))
                 .filter(Objects::nonNull)
                 .map(ClassUtils::getUserClass)
                 .distinct()
-                .flatMap(type -> new TransactionalCallers(type).describe(services))
-                .sorted()
-                .toList();
+                .flatMap(type -> new TransactionalCallers(type).describe(service))
+                .distinct().sorted().toList();
+        return callers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(service.getSimpleName() + " cannot join the transaction of " + BeanAdvice.some(callers) + "; call it outside the transaction, or insert a job within it");
     }
 
-    private Stream<String> describe(Collection<Class<?>> services) {
+    private Stream<String> describe(Class<?> service) {
         AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
         List<Method> transactional = Stream.of(type.getDeclaredMethods())
                 .filter(method -> !method.isSynthetic() && !Modifier.isPrivate(method.getModifiers()))
@@ -78,14 +81,7 @@ final class TransactionalCallers extends ClassVisitor {
         if (transactional.isEmpty() || !readClassFile()) {
             return Stream.empty();
         }
-        return transactional.stream().flatMap(method -> {
-            Set<String> called = calledBy(method, services);
-            return called.isEmpty()
-                    ? Stream.empty()
-                    : Stream.of(type.getSimpleName() + "." + method.getName() + " is @Transactional and calls "
-                            + String.join(" and ", called) + ", which cannot join its transaction; call outside the"
-                            + " transaction, or insert a job within it");
-        });
+        return transactional.stream().filter(method -> reaches(method, service)).map(method -> type.getSimpleName() + "." + method.getName());
     }
 
     /** False for a generated class. */
@@ -100,7 +96,7 @@ final class TransactionalCallers extends ClassVisitor {
         }
     }
 
-    private Set<String> calledBy(Method method, Collection<Class<?>> services) {
+    private boolean reaches(Method method, Class<?> service) {
         Set<Target> reached = new HashSet<>();
         Deque<Target> open = new ArrayDeque<>();
         open.add(new Target(Type.getInternalName(type), method.getName(), Type.getMethodDescriptor(method)));
@@ -109,13 +105,7 @@ final class TransactionalCallers extends ClassVisitor {
                     .filter(reached::add)
                     .forEach(open::add);
         }
-        Set<String> called = new TreeSet<>();
-        for (Class<?> service : services) {
-            reached.stream()
-                    .filter(target -> target.owner.equals(Type.getInternalName(service)))
-                    .forEach(target -> called.add(service.getSimpleName() + "." + target.name));
-        }
-        return called;
+        return reached.stream().anyMatch(target -> target.owner.equals(Type.getInternalName(service)));
     }
 
     @Override
