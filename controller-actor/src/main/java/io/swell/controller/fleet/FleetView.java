@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import java.util.OptionalLong;
 import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.id.ProcessId;
@@ -38,7 +39,8 @@ public record FleetView(
         hosts = List.copyOf(hosts);
     }
 
-    static FleetView of(DeploymentState deployment, long now) {
+    static FleetView of(DeploymentState deployment, Hosts hosts, long now) {
+        OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts) ? hosts.supply().arrivalMicros(deployment.template().resources()) : OptionalLong.empty();
         return new FleetView(
                 deployment.target(),
                 deployment.count(Replica::isStarting),
@@ -46,12 +48,12 @@ public record FleetView(
                 deployment.count(Replica::isDraining),
                 deployment.pending(),
                 hosts(deployment),
-                health(deployment, now),
-                detail(deployment, now),
+                health(deployment, arrival.isPresent(), now),
+                detail(deployment, arrival, now),
                 limit(deployment));
     }
 
-    static DeploymentHealth health(DeploymentState deployment, long now) {
+    static DeploymentHealth health(DeploymentState deployment, boolean isNodeComing, long now) {
         boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
         if (!deployment.misfit().isEmpty()
                 || deployment.restraint().standing() == Restraint.Standing.BLAMED
@@ -60,7 +62,7 @@ public record FleetView(
         }
         if (!slowStarts(deployment, now).isEmpty()
                 || !flawed(deployment).isEmpty()
-                || deployment.pending() > 0
+                || (deployment.pending() > 0 && !isNodeComing)
                 || isSuspected(deployment)) {
             return DeploymentHealth.DEGRADED;
         }
@@ -73,7 +75,7 @@ public record FleetView(
         return List.copyOf(hosts);
     }
 
-    private static String detail(DeploymentState deployment, long now) {
+    private static String detail(DeploymentState deployment, OptionalLong arrival, long now) {
         return joined(
                 deployment.restraint().finding(),
                 deployment.restraint().measure(),
@@ -83,7 +85,7 @@ public record FleetView(
                 replacing(deployment),
                 starting(deployment, now),
                 leaving(deployment),
-                pending(deployment),
+                arrival.isPresent() ? awaiting(deployment.pending(), arrival.getAsLong()) : pending(deployment),
                 forgone(deployment));
     }
 
@@ -185,6 +187,14 @@ public record FleetView(
         return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost()) == 0
                 ? ""
                 : "its load has outgrown the CPU that it shares; the replica serves until it is replaced";
+    }
+
+    /** In steps of 5 s, since callers are sent each change of the text. */
+    private static String awaiting(int replicas, long micros) {
+        return "%d %s for a node that is on its way, expected %s".formatted(
+                replicas,
+                replicas == 1 ? "replica waits" : "replicas wait",
+                micros == 0 ? "any moment" : "in about " + 5 * (long) Math.ceil(micros / 5e6) + " s");
     }
 
     private static String pending(DeploymentState deployment) {

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import java.util.OptionalLong;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
@@ -34,5 +35,10 @@ public interface NodeSupply {
     /** Whether such a replica gets a node if it finds no room, so that it is worth waiting for. */
     default boolean mayGrowFor(ResourceAmounts need, String version) {
         return false;
+    }
+
+    /** The time until the next node for such a replica should join; empty if none is on its way, or its pool has trouble. */
+    default OptionalLong arrivalMicros(ResourceAmounts need) {
+        return OptionalLong.empty();
     }
 }

@@ -530,7 +530,7 @@ public final class ReplicaFleet {
     /** Whether its replicas can start; the same as in {@link #of}, as are the two above. */
     public boolean canStart(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null || FleetView.health(state, latestMicros) != DeploymentHealth.UNHEALTHY;
+        return state == null || FleetView.health(state, false, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
     /** Whether the deployment may be what crashes nodes, or what leaks on one. */
@@ -577,7 +577,7 @@ public final class ReplicaFleet {
 
     public FleetView of(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null ? FleetView.NOTHING : FleetView.of(state, latestMicros);
+        return state == null ? FleetView.NOTHING : FleetView.of(state, hosts, latestMicros);
     }
 
     /** Deployments that are deployed or have replicas, in order of name. */

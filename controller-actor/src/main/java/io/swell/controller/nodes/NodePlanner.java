@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import java.util.HashMap;
+import java.util.OptionalLong;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot;
@@ -64,6 +66,9 @@ public final class NodePlanner implements NodeSupply {
     private final Strangers strangers = new Strangers();
     private final NodeExchange exchange = new NodeExchange();
 
+    /** Computed once for each plan, since thousands of deployments may wait for a node. */
+    private final Map<Pool, OptionalLong> arrivals = new HashMap<>();
+
     private @Nullable Plan latest;
     private Optional<LongestDrain> longestDrain = Optional.empty();
     private boolean isEnding;
@@ -99,7 +104,8 @@ public final class NodePlanner implements NodeSupply {
         if (hold.isEmpty() && pools.values().stream().noneMatch(Pool::isRollingOut)) {
             exchange.search(layout, consolidation, now);
         }
-        latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
+        arrivals.clear();
+latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
         return removals.carryOut(consolidation, fleet.allReported());
     }
 
@@ -281,6 +287,17 @@ public final class NodePlanner implements NodeSupply {
             return !isEnding && fits(need);
         }
         return plan.layout().mayGrowFor(need, version);
+    }
+
+    @Override
+    public OptionalLong arrivalMicros(ResourceAmounts need) {
+        Plan plan = latest;
+        return plan == null
+                ? OptionalLong.empty()
+                : pools.values().stream()
+                        .filter(pool -> pool.fits(need))
+                        .flatMapToLong(pool -> arrivals.computeIfAbsent(pool, plan::arrivalMicros).stream())
+                        .min();
     }
 
     /** How long such a replica waits if a node must be added for it; 0 if no pool fits. */

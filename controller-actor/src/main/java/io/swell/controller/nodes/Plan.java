@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import java.util.OptionalLong;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.Demand;
@@ -97,6 +98,15 @@ record Plan(
                         .toList(),
                 ledger.usage(),
                 ledger.timeline());
+    }
+
+    /** The time until the pool's next node should join; empty if none is on its way, or the pool has trouble. */
+    OptionalLong arrivalMicros(Pool pool) {
+        if (pool.coming() == 0 || !troubles(pool, true).isEmpty()) {
+            return OptionalLong.empty();
+        }
+        long requested = pool.roster.entries().stream().filter(Entry::isComing).mapToLong(Entry::sinceMicros).min().orElse(atMicros);
+        return OptionalLong.of(Math.max(0, requested + pool.startTimes.usualMicros() - atMicros));
     }
 
     /** @param withLate whether to name nodes that are merely late */

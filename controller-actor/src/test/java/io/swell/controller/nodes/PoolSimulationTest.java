@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.shared.id.DeploymentId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
@@ -64,6 +66,21 @@ class PoolSimulationTest {
             assertThat(cluster.platform().removedBusy).as(story).isEmpty();
             assertThat(cluster.cutOff()).as(story).isEmpty();
         }
+    }
+
+    @Test
+    void aDeploymentIsNotDegradedWhileItsNodeIsOnItsWay() {
+        PooledCluster cluster = new PooledCluster(CLUSTER + "node-pools.general.start-time = 30s").run(10);
+        cluster.platform().startMicros = 30 * Times.SECOND;
+        DeploymentId api = new DeploymentId("api");
+
+        cluster.scale("api", 2).run(13);
+        assertThat(cluster.fleet.of(api).health()).isEqualTo(DeploymentHealth.HEALTHY);
+        assertThat(cluster.fleet.of(api).detail()).isEqualTo("2 replicas wait for a node that is on its way, expected in about 20 s");
+
+        cluster.scale("api", 4 * MAX_NODES + 1).run(5);
+        assertThat(cluster.fleet.of(api).health()).as("beyond max-nodes").isEqualTo(DeploymentHealth.DEGRADED);
+        assertThat(cluster.fleet.of(api).detail()).contains("fit on no host");
     }
 
     @Test

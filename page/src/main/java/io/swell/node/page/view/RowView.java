@@ -95,7 +95,7 @@ public record RowView(
 
     private static State state(DeploymentView deployment, @Nullable Double late, double promised) {
         Observed replicas = deployment.observed();
-        if (!deployment.health().equals(DeploymentView.HEALTHY) || replicas.pending() > 0) {
+        if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             return State.TROUBLE;
         }
         if ((late != null && late > Math.max(promised, TOO_MANY))
