@@ -13,7 +13,7 @@
   <logger name="akka" level="${SWELL_AKKA_LOG_LEVEL:-WARN}"/>
   <!-- Swell logs itself if a port is taken. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
-  <!-- Warns of each connection that a stopping node closes. The cluster itself reports nodes that are lost. -->
+  <!-- Warns of each attempt to connect. The cluster itself reports nodes that are lost. -->
   <logger name="akka.stream.Materializer" level="ERROR"/>
   <root level="${SWELL_LOG_LEVEL:-INFO}">
     <appender-ref ref="STDERR"/>

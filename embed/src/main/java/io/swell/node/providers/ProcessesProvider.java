@@ -1,5 +1,6 @@
 package io.swell.node.providers;
 
+import java.util.concurrent.TimeUnit;
 import akka.Done;
 import akka.actor.ActorRef;
 import akka.actor.CoordinatedShutdown;
@@ -203,9 +204,11 @@ public final class ProcessesProvider implements NodeProvider {
         if (wasDowned) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
+        // A process that still drains ends by itself, so this node goes on before Akka would warn.
+        long patience = CoordinatedShutdown.get(system()).timeout(CoordinatedShutdown.PhaseClusterShutdown()).toMillis() * 4 / 5;
         return CompletableFuture.allOf(
                         children.values().stream().map(ChildProcess::leave).toArray(CompletableFuture[]::new))
-                .thenApply(all -> Done.getInstance());
+                .thenApply(all -> Done.getInstance()).completeOnTimeout(Done.getInstance(), patience, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -569,7 +569,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> drainByItself() {
-        log.drainsByItself(inventory.living());
+        log.drainsByItself(inventory.living(), departure.hasAnswer());
         departure.drainByItself();
         for (HostedEntry entry : List.copyOf(inventory.all())) {
             drain(entry);

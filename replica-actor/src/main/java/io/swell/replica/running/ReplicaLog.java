@@ -174,7 +174,12 @@ public final class ReplicaLog {
                 replicas);
     }
 
-    public void drainsByItself(int replicas) {
+    /** @param hasController false when the whole cluster stops, where no replacement is expected */
+    public void drainsByItself(int replicas, boolean hasController) {
+        if (!hasController) {
+            LOGGER.info("Host drains its replicas, since no controller answers. host={} replicas={}", source, replicas);
+            return;
+        }
         LOGGER.warn(
                 "Host drains replicas that were not replaced elsewhere. Add capacity, or raise replacement-timeout if they start slowly. host={} replicas={}",
                 source,
