@@ -1,9 +1,9 @@
 package io.swell.node;
 
-import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
 import io.swell.shared.input.BadInput;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +17,9 @@ public final class MergedJar {
     public static Optional<String> problemOf(ClassLoader loader) {
         return hasDefaults(loader)
                 ? Optional.empty()
-                : Optional.of("the class path lacks the reference.conf of Swell or Akka: a merged jar must append all files of that name."
-                        + " Add an AppendingTransformer to Maven's shade plugin, or append(\"reference.conf\") to Gradle's shadowJar; see docs/one-jar.md");
+                : Optional.of(
+                        "the class path lacks the reference.conf of Swell or Akka: a merged jar must append all files of that name."
+                                + " Add an AppendingTransformer to Maven's shade plugin, or append(\"reference.conf\") to Gradle's shadowJar; see docs/one-jar.md");
     }
 
     static void requireDefaults() {
@@ -32,8 +33,9 @@ public final class MergedJar {
         try {
             defaults = ConfigFactory.defaultReference(loader); // cached, unlike the files
         } catch (ConfigException.UnresolvedSubstitution e) {
-            defaults = ConfigFactory.parseResources(loader, "reference.conf").resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+            defaults = ConfigFactory.parseResources(loader, "reference.conf")
+                    .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         }
-        return defaults.hasPath("swell.cluster.size") && defaults.hasPath("akka.actor.creation-timeout");
+        return defaults.hasPath("swell.cluster.size") && defaults.hasPath("akka.actor.guardian-supervisor-strategy");
     }
 }

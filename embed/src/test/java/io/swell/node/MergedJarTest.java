@@ -1,9 +1,9 @@
 package io.swell.node;
 
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Collections;
@@ -19,7 +19,8 @@ class MergedJarTest {
 
         List<URL> files = Collections.list(whole.getResources("reference.conf"));
         assertThat(files).hasSizeGreaterThan(5).allSatisfy(file -> {
-            URL library = URI.create(file.toString().replace("reference.conf", "")).toURL();
+            URL library =
+                    URI.create(file.toString().replace("reference.conf", "")).toURL();
             try (URLClassLoader merged = new URLClassLoader(new URL[] {library}, null)) {
                 assertThat(MergedJar.problemOf(merged).orElseThrow()).contains("append");
             }

@@ -1,12 +1,11 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.operate.ReplayText;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.cli.simulate.ClusterPlay;
 import io.swell.cli.simulate.Replay;
-import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;

@@ -1,12 +1,11 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.doctor.MessageClasses;
 import io.swell.cli.doctor.NodeSetup;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.cli.text.TextTable;
 import io.swell.shared.config.AutoscalingConfig;
-import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import java.nio.file.Path;
 import java.time.Duration;

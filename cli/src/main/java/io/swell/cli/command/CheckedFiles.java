@@ -1,8 +1,8 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.pools.NodeProviders;
 import io.swell.replica.factory.HandlerFactories;
@@ -50,7 +50,8 @@ final class CheckedFiles {
         ConfigurationFile read = SettingsFiles.read(file);
         read.notes().forEach(note -> err.println("note: " + note)); // first, since they may explain an error
         if (SettingsFiles.isOfSpring(file)) {
-            err.println("note: annotations are not read; if a @SwellDeployment sets maxOngoingRequests, set it in " + file + " too");
+            err.println("note: annotations are not read; if a @SwellDeployment sets maxOngoingRequests, set it in "
+                    + file + " too");
         }
         List<String> problems = naming.apply(read);
         SwellSettings settings;

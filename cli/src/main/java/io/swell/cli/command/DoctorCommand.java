@@ -1,6 +1,5 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.doctor.MessageClasses;
 import io.swell.cli.doctor.NodeSetup;
@@ -8,6 +7,7 @@ import io.swell.cli.doctor.RunningCluster;
 import io.swell.cli.doctor.ServiceClassPath;
 import io.swell.cli.operate.NodeConnection;
 import io.swell.cli.operate.NotDone;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
@@ -47,7 +47,8 @@ final class DoctorCommand extends Subcommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "Configuration (default: --config, or application.conf, .yaml or .properties, here or in src/main/resources).")
+            description =
+                    "Configuration (default: --config, or application.conf, .yaml or .properties, here or in src/main/resources).")
     private @Nullable Path file;
 
     @Mixin
@@ -72,7 +73,8 @@ final class DoctorCommand extends Subcommand {
                 named.or(given::config).or(() -> given.url().isPresent() ? Optional.empty() : usualFile());
         Optional<ServiceClassPath> classPath = UserClasses.given().map(ServiceClassPath::new);
         if (config.isEmpty() && classPath.isEmpty() && given.url().isEmpty()) {
-            throw new BadInput(List.of("no application.conf, .yaml or .properties is here: give FILE, --class-path or --url"));
+            throw new BadInput(
+                    List.of("no application.conf, .yaml or .properties is here: give FILE, --class-path or --url"));
         }
 
         Optional<ServiceClassPath> service = classPath.filter(ServiceClassPath::isOfService);
@@ -88,10 +90,11 @@ final class DoctorCommand extends Subcommand {
     }
 
     private static Optional<Path> usualFile() {
-        return SettingsFiles.ofSpringProject().or(() -> Stream.of("application.conf", "src/main/resources/application.conf")
-                .map(Path::of)
-                .filter(Files::exists)
-                .findFirst());
+        return SettingsFiles.ofSpringProject()
+                .or(() -> Stream.of("application.conf", "src/main/resources/application.conf")
+                        .map(Path::of)
+                        .filter(Files::exists)
+                        .findFirst());
     }
 
     /** Returns the file's deployments; none if they cannot be read. */
@@ -102,7 +105,8 @@ final class DoctorCommand extends Subcommand {
             findings.addAll(read.notes());
             findings.addAll(CheckedFiles.namingProblems(read));
             Optional<String> name = Optional.ofNullable(system);
-            NodeSetup setup = service.filter(any -> !SettingsFiles.isOfSpring(path)).map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
+            NodeSetup setup = service.filter(any -> !SettingsFiles.isOfSpring(path))
+                    .map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
                     .orElseGet(() -> NodeSetup.of(read.config(), false, name));
             findings.addAll(setup.findings());
             SwellSettings settings = SwellSettings.fromConfig(setup.config());

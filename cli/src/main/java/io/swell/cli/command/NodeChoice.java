@@ -1,10 +1,10 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.cli.operate.NodeConnection;
 import io.swell.cli.operate.OwnToken;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.ManagementSettings;
@@ -84,8 +84,11 @@ final class NodeChoice {
 
     /** URL of a node with this configuration, from its own machine. */
     private static URI configuredUrl(Optional<Path> file) {
-        Config written =
-                CheckedFiles.orDefault(file).or(SettingsFiles::ofSpringProject).map(SettingsFiles::readManagement).map(ConfigurationFile::config).orElse(ConfigFactory.empty());
+        Config written = CheckedFiles.orDefault(file)
+                .or(SettingsFiles::ofSpringProject)
+                .map(SettingsFiles::readManagement)
+                .map(ConfigurationFile::config)
+                .orElse(ConfigFactory.empty());
         ManagementSettings management =
                 SwellSettings.fromConfig(NodeMain.withDefaults(written)).management();
         if (management.port() == 0) {

@@ -1,8 +1,8 @@
 package io.swell.cli.command;
 
-import io.swell.cli.settings.SettingsFiles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.cli.settings.SettingsFiles;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigurationFile;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.swell.cli.doctor;
 
-import io.swell.node.MergedJar;
 import akka.actor.ActorSystem;
 import io.swell.Swell;
+import io.swell.node.MergedJar;
 import io.swell.node.ScalaBuilds;
 import java.io.File;
 import java.io.IOException;
@@ -42,7 +42,8 @@ public record ServiceClassPath(URLClassLoader entries) {
             return List.of();
         }
         try (URLClassLoader alone = new URLClassLoader(entries.getURLs(), null)) {
-            Optional<String> problem = ScalaBuilds.problemOf(alone).or(() -> has(Swell.class) ? MergedJar.problemOf(alone) : Optional.empty());
+            Optional<String> problem = ScalaBuilds.problemOf(alone)
+                    .or(() -> has(Swell.class) ? MergedJar.problemOf(alone) : Optional.empty());
             if (problem.isPresent()) {
                 return List.of(problem.get());
             }

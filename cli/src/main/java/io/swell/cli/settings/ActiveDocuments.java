@@ -1,6 +1,5 @@
 package io.swell.cli.settings;
 
-import java.util.Objects;
 import io.swell.shared.input.BadInput;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,7 +22,8 @@ final class ActiveDocuments {
 
     private static final Pattern USUAL = Pattern.compile("application(?:-(.+))?\\.(?:ya?ml|properties)");
     private static final String IMPORT = "spring.config.import";
-    private static final Pattern IMPORTED_FILE = Pattern.compile("(?<optional>optional:)?(?<kind>classpath:/?|file:)?(?<path>[^:\\[*]+)(?:\\[(?<ending>\\.\\w+)])?");
+    private static final Pattern IMPORTED_FILE = Pattern.compile(
+            "(?<optional>optional:)?(?<kind>classpath:/?|file:)?(?<path>[^:\\[*]+)(?:\\[(?<ending>\\.\\w+)])?");
 
     private final Path given;
     private final Map<String, String> variables;
@@ -44,13 +45,15 @@ final class ActiveDocuments {
         Matcher usual = USUAL.matcher(String.valueOf(file.getFileName()));
         List<Path> files = new ArrayList<>();
         if (usual.matches()) {
-            List.of("", "config/").forEach(folder -> USUAL_NAMES.forEach(name -> files.add(file.resolveSibling(folder + name))));
+            List.of("", "config/")
+                    .forEach(folder -> USUAL_NAMES.forEach(name -> files.add(file.resolveSibling(folder + name))));
         } else {
             files.add(file);
         }
         ActiveDocuments plain = new ActiveDocuments(file, variables, Optional.empty());
         plain.addWithProfiles(files, "");
-        Profiles profiles = Profiles.of(plain.placeholders(), Optional.ofNullable(usual.matches() ? usual.group(1) : null));
+        Profiles profiles =
+                Profiles.of(plain.placeholders(), Optional.ofNullable(usual.matches() ? usual.group(1) : null));
         ActiveDocuments all = new ActiveDocuments(file, variables, Optional.of(profiles));
         all.addWithProfiles(files, "");
         return all;
@@ -75,7 +78,8 @@ final class ActiveDocuments {
         files.forEach(file -> add(file, ending));
         for (String profile : profiles.map(Profiles::names).orElse(Set.of())) {
             for (Path file : files) {
-                String name = String.valueOf(file.getFileName()).replaceFirst("(\\.\\w+)?$", "-" + Matcher.quoteReplacement(profile) + "$0");
+                String name = String.valueOf(file.getFileName())
+                        .replaceFirst("(\\.\\w+)?$", "-" + Matcher.quoteReplacement(profile) + "$0");
                 add(file.resolveSibling(name), ending);
             }
         }
@@ -85,7 +89,8 @@ final class ActiveDocuments {
         if (!Files.exists(file) || !seen.add(file.toAbsolutePath().normalize())) {
             return;
         }
-        for (Document document : Document.allOf(file, !(file + ending).toLowerCase(Locale.ROOT).endsWith(".properties"))) {
+        for (Document document :
+                Document.allOf(file, !(file + ending).toLowerCase(Locale.ROOT).endsWith(".properties"))) {
             Placeholders own = new Placeholders(List.of(document), Map.of());
             if (isActive(own)) {
                 documents.add(document);
@@ -96,19 +101,25 @@ final class ActiveDocuments {
 
     private boolean isActive(Placeholders own) {
         if (!own.written("spring.profiles").isEmpty()) {
-            throw BadInput.of("spring.profiles", "must be written as " + Profiles.CONDITION, own.written("spring.profiles"));
+            throw BadInput.of(
+                    "spring.profiles", "must be written as " + Profiles.CONDITION, own.written("spring.profiles"));
         }
         List<String> expressions = own.list(Profiles.CONDITION);
         String platform = own.written("spring.config.activate.on-cloud-platform");
         String detected = variables.containsKey("KUBERNETES_SERVICE_HOST") ? "kubernetes" : "none";
-        return (expressions.isEmpty() || profiles.filter(it -> expressions.stream().anyMatch(it::match)).isPresent())
-                && (platform.isEmpty() || platform.equalsIgnoreCase(placeholders().resolve("${spring.main.cloud-platform:" + detected + "}")));
+        return (expressions.isEmpty()
+                        || profiles.filter(it -> expressions.stream().anyMatch(it::match))
+                                .isPresent())
+                && (platform.isEmpty()
+                        || platform.equalsIgnoreCase(
+                                placeholders().resolve("${spring.main.cloud-platform:" + detected + "}")));
     }
 
     private void addImport(String location, Path importing) {
         Matcher parts = IMPORTED_FILE.matcher(location);
         if (!parts.matches()) {
-            notes.add(importing + " imports " + location.replaceFirst("://.*", "") + ", which is not read: commands import only files");
+            notes.add(importing + " imports " + location.replaceFirst("://.*", "")
+                    + ", which is not read: commands import only files");
             return;
         }
         String kind = parts.group("kind");
@@ -117,6 +128,8 @@ final class ActiveDocuments {
         if (parts.group("optional") == null && !Files.exists(file)) {
             throw BadInput.of(IMPORT + " in " + importing, "must name a file that exists", location);
         }
-        addWithProfiles(path.endsWith("/") ? USUAL_NAMES.stream().map(file::resolve).toList() : List.of(file), Objects.requireNonNullElse(parts.group("ending"), ""));
+        addWithProfiles(
+                path.endsWith("/") ? USUAL_NAMES.stream().map(file::resolve).toList() : List.of(file),
+                Objects.requireNonNullElse(parts.group("ending"), ""));
     }
 }

@@ -28,7 +28,9 @@ record Document(Path file, Map<String, Entry> entries) {
     }
 
     void put(String name, Object value, int line) {
-        entries.put(name, new Entry(value, ConfigOriginFactory.newSimple(file.toString()).withLineNumber(line)));
+        entries.put(
+                name,
+                new Entry(value, ConfigOriginFactory.newSimple(file.toString()).withLineNumber(line)));
     }
 
     /** @throws BadInput if the file is missing or malformed */
@@ -52,7 +54,8 @@ record Document(Path file, Map<String, Entry> entries) {
             if (lines.get(first).matches("[#!]---\\s*")) {
                 all.add(new Document(file));
             } else if (!lines.get(first).matches("(?s)\\s*[#!].*")) {
-                while (next < lines.size() && lines.get(next - 1).replace("\\\\", "").endsWith("\\")) {
+                while (next < lines.size()
+                        && lines.get(next - 1).replace("\\\\", "").endsWith("\\")) {
                     next++;
                 }
                 all.get(all.size() - 1).load(String.join("\n", lines.subList(first, next)), first + 1);

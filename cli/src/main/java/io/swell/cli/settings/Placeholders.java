@@ -1,7 +1,8 @@
 package io.swell.cli.settings;
 
-import io.swell.shared.input.BadInput;
 import static io.swell.shared.config.properties.KnownKeys.uniform;
+
+import io.swell.shared.input.BadInput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class Placeholders {
     private void put(String name, Object value) {
         String text = value instanceof List ? "" : value.toString();
         values.put(name, text);
-values.put(uniform(name), text);
+        values.put(uniform(name), text);
         String list = name.replaceFirst("\\[\\d+]$", "");
         if (!list.equals(name)) {
             values.merge(uniform(list), text, (before, next) -> name.endsWith("[0]") ? next : before + "," + next);
@@ -42,7 +43,8 @@ values.put(uniform(name), text);
     private Optional<String> find(String name) {
         // A name such as MAX_SIZE must not find the property max-size, whose value it may be.
         boolean isVariable = name.matches("[A-Z\\d_]+");
-        return Optional.ofNullable(variables.getOrDefault(asVariable(name), values.get(isVariable ? name : uniform(name))));
+        return Optional.ofNullable(
+                variables.getOrDefault(asVariable(name), values.get(isVariable ? name : uniform(name))));
     }
 
     /** The value as written; empty text if there is none. */
@@ -57,7 +59,10 @@ values.put(uniform(name), text);
      */
     List<String> list(String name, String written) {
         try {
-            return Stream.of(resolve(written).split(",")).map(String::strip).filter(it -> !it.isEmpty()).toList();
+            return Stream.of(resolve(written).split(",", -1))
+                    .map(String::strip)
+                    .filter(it -> !it.isEmpty())
+                    .toList();
         } catch (IllegalArgumentException e) {
             throw BadInput.of(name, "has a placeholder without a value", written);
         }

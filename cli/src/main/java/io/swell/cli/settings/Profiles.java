@@ -41,7 +41,9 @@ record Profiles(Set<String> names) {
 
     /** Evaluates an expression such as {@code prod & !(eu | us)}, from the inside out. */
     boolean match(String expression) {
-        String rest = NAME.matcher("(" + expression + ")").replaceAll(name -> names.contains(name.group()) ? "1" : "0").replaceAll("\\s", "");
+        String rest = NAME.matcher("(" + expression + ")")
+                .replaceAll(name -> names.contains(name.group()) ? "1" : "0")
+                .replaceAll("\\s", "");
         while (rest.length() > 1) {
             String shorter = STEP.matcher(rest).replaceAll(step -> isTrue(step.group()) ? "1" : "0");
             if (shorter.equals(rest)) {

@@ -45,10 +45,15 @@ public final class SettingsFiles {
         Map<String, String> variables = new HashMap<>(environment);
         System.getProperties().forEach((name, value) -> variables.put(name.toString(), value.toString()));
         ActiveDocuments active = ActiveDocuments.of(file, variables);
-        List<List<Property>> sources = Stream.concat(active.documents().stream().map(SettingsFiles::propertiesOf), Stream.of(propertiesOf(environment)))
-                .map(source -> source.filter(it -> sections.test(it.words().get(1))).toList())
+        List<List<Property>> sources = Stream.concat(
+                        active.documents().stream().map(SettingsFiles::propertiesOf),
+                        Stream.of(propertiesOf(environment)))
+                .map(source ->
+                        source.filter(it -> sections.test(it.words().get(1))).toList())
                 .toList();
-        Optional<ConfigurationFile> hocon = Optional.of(file.resolveSibling("application.conf")).filter(Files::exists).map(ConfigurationFile::read);
+        Optional<ConfigurationFile> hocon = Optional.of(file.resolveSibling("application.conf"))
+                .filter(Files::exists)
+                .map(ConfigurationFile::read);
         Config below = hocon.map(ConfigurationFile::config).orElse(ConfigFactory.empty());
         List<String> notes = new ArrayList<>(active.notes());
         hocon.ifPresent(it -> notes.addAll(it.notes()));
@@ -63,7 +68,12 @@ public final class SettingsFiles {
 
     private static Stream<Property> propertiesOf(Map<String, String> environment) {
         return environment.entrySet().stream()
-                .flatMap(it -> Property.of(it.getKey(), true, it::getValue, () -> ConfigOriginFactory.newSimple("environment variable " + it.getKey())).stream());
+                .flatMap(it -> Property.of(
+                        it.getKey(),
+                        true,
+                        it::getValue,
+                        () -> ConfigOriginFactory.newSimple("environment variable " + it.getKey()))
+                        .stream());
     }
 
     /** Other properties than Spring's may declare deployments without {@code swell}, as HOCON may. */
@@ -75,7 +85,8 @@ public final class SettingsFiles {
             return true;
         }
         try (Stream<String> lines = Files.lines(file, ISO_8859_1)) {
-            return lines.anyMatch(line -> line.startsWith("spring.") || (line.startsWith("swell.") && line.contains("${")));
+            return lines.anyMatch(
+                    line -> line.startsWith("spring.") || (line.startsWith("swell.") && line.contains("${")));
         } catch (IOException reportedWhenRead) {
             return false;
         }

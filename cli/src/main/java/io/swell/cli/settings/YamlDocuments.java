@@ -1,10 +1,10 @@
 package io.swell.cli.settings;
 
-import java.io.StringWriter;
-import java.io.StringReader;
 import io.swell.shared.input.BadInput;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +51,8 @@ final class YamlDocuments extends SafeConstructor {
             }
             return all;
         } catch (MarkedYAMLException e) {
-            throw new BadInput(List.of(file + ":" + (e.getProblemMark().getLine() + 1) + " is not valid YAML: " + e.getProblem()));
+            throw new BadInput(
+                    List.of(file + ":" + (e.getProblemMark().getLine() + 1) + " is not valid YAML: " + e.getProblem()));
         } catch (YAMLException | IllegalArgumentException e) {
             throw new BadInput(List.of(file + " is not valid YAML: " + e.getMessage()));
         }
@@ -69,7 +70,8 @@ final class YamlDocuments extends SafeConstructor {
     private void flatten(String name, Node node, Document document) {
         int line = node.getStartMark().getLine() + 1;
         if (++values > MOST_VALUES || name.length() > LONGEST_NAME) {
-            throw new YAMLException("it must have at most " + MOST_VALUES + " values, with names of at most " + LONGEST_NAME + " characters");
+            throw new YAMLException("it must have at most " + MOST_VALUES + " values, with names of at most "
+                    + LONGEST_NAME + " characters");
         } else if (node instanceof MappingNode map && !map.getValue().isEmpty()) {
             flattenMapping(map);
             for (NodeTuple entry : map.getValue()) {
@@ -87,7 +89,8 @@ final class YamlDocuments extends SafeConstructor {
     }
 
     private String below(String name, Node keyNode) {
-        String key = keyNode instanceof ScalarNode scalar ? scalar.getValue() : String.valueOf(constructObject(keyNode));
+        String key =
+                keyNode instanceof ScalarNode scalar ? scalar.getValue() : String.valueOf(constructObject(keyNode));
         return name.isEmpty() || key.startsWith("[") ? name + key : name + "." + key;
     }
 }

@@ -1,4 +1,4 @@
-/** Reads the settings of a Spring application without Spring, whose jars would hide those of {@code --class-path}. */
+/** Reads the settings of a Spring application without Spring, whose jars would hide those of {@code --class-path}. This package is internal. */
 @NullMarked
 package io.swell.cli.settings;
 

@@ -41,8 +41,11 @@ class SettingsFilesTest {
         "application.yaml, SPRING_MAIN_CLOUDPLATFORM, kubernetes, 9",
         "application.yaml, SWELL_DEPLOYMENTS_WORDCOUNT_AUTOSCALING_MAXREPLICAS, 10, 10"
     })
-    void profilesImportsAndVariablesHaveSpringsPrecedence(String file, String variable, String value, int expected) throws IOException {
-        write("application.yaml", """
+    void profilesImportsAndVariablesHaveSpringsPrecedence(String file, String variable, String value, int expected)
+            throws IOException {
+        write(
+                "application.yaml",
+                """
                 spring.profiles.group.live: [prod, big]
                 spring.datasource.password: ${SECRET}
                 shop.usual-size: 2
@@ -61,13 +64,18 @@ class SettingsFilesTest {
         write("application-sale.yml", "spring.config.import: [more.yaml, 'optional:none.yaml']\nKEY: 1");
         write("more.yaml", "KEY: 8");
 
-        assertThat(SettingsFiles.read(folder.resolve(file), section -> true, Map.of(variable, value)).config().getInt(KEY)).isEqualTo(expected);
+        assertThat(SettingsFiles.read(folder.resolve(file), section -> true, Map.of(variable, value))
+                        .config()
+                        .getInt(KEY))
+                .isEqualTo(expected);
     }
 
     @Test
     void aProjectsSourceFileIsReadOverItsHocon() throws IOException {
         write("application.conf", "KEY = 3, swell.deployments.other {}");
-        Path file = write("application.yml", """
+        Path file = write(
+                "application.yml",
+                """
                 info.version: @project.version@
                 spring.config.import: vault://secret
                 swell.spring.strict: true
@@ -80,7 +88,10 @@ class SettingsFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
             a: 1~KEYs: 3                                 ; application.yaml:2
             KEY: ${nowhere}                              ; placeholder without a value
             a: ${a}~KEY: ${a}                            ; placeholder without a value

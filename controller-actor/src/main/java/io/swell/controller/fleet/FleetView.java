@@ -1,12 +1,12 @@
 package io.swell.controller.fleet;
 
-import java.util.OptionalLong;
 import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.id.ProcessId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,7 +40,9 @@ public record FleetView(
     }
 
     static FleetView of(DeploymentState deployment, Hosts hosts, long now) {
-        OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts) ? hosts.supply().arrivalMicros(deployment.template().resources()) : OptionalLong.empty();
+        OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts)
+                ? hosts.supply().arrivalMicros(deployment.template().resources())
+                : OptionalLong.empty();
         return new FleetView(
                 deployment.target(),
                 deployment.count(Replica::isStarting),
@@ -191,10 +193,11 @@ public record FleetView(
 
     /** In steps of 5 s, since callers are sent each change of the text. */
     private static String awaiting(int replicas, long micros) {
-        return "%d %s for a node that is on its way, expected %s".formatted(
-                replicas,
-                replicas == 1 ? "replica waits" : "replicas wait",
-                micros == 0 ? "any moment" : "in about " + 5 * (long) Math.ceil(micros / 5e6) + " s");
+        return "%d %s for a node that is on its way, expected %s"
+                .formatted(
+                        replicas,
+                        replicas == 1 ? "replica waits" : "replicas wait",
+                        micros == 0 ? "any moment" : "in about " + 5 * (long) Math.ceil(micros / 5e6) + " s");
     }
 
     private static String pending(DeploymentState deployment) {

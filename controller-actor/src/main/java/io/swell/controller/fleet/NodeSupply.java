@@ -1,9 +1,9 @@
 package io.swell.controller.fleet;
 
-import java.util.OptionalLong;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
+import java.util.OptionalLong;
 
 /**
  * Tells replica placement what the node pools are doing, such as whether a new node is coming. The defaults describe a cluster without

@@ -1,7 +1,5 @@
 package io.swell.controller.nodes;
 
-import java.util.HashMap;
-import java.util.OptionalLong;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot;
@@ -32,10 +30,12 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.hosts.HostNode;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -105,7 +105,7 @@ public final class NodePlanner implements NodeSupply {
             exchange.search(layout, consolidation, now);
         }
         arrivals.clear();
-latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
+        latest = new Plan(layout, consolidation, strangers, removals, hold, longestDrain, now);
         return removals.carryOut(consolidation, fleet.allReported());
     }
 

@@ -1,6 +1,5 @@
 package io.swell.controller.nodes;
 
-import java.util.OptionalLong;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.Demand;
@@ -32,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -105,7 +105,11 @@ record Plan(
         if (pool.coming() == 0 || !troubles(pool, true).isEmpty()) {
             return OptionalLong.empty();
         }
-        long requested = pool.roster.entries().stream().filter(Entry::isComing).mapToLong(Entry::sinceMicros).min().orElse(atMicros);
+        long requested = pool.roster.entries().stream()
+                .filter(Entry::isComing)
+                .mapToLong(Entry::sinceMicros)
+                .min()
+                .orElse(atMicros);
         return OptionalLong.of(Math.max(0, requested + pool.startTimes.usualMicros() - atMicros));
     }
 

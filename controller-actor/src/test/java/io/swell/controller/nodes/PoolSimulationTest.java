@@ -1,12 +1,12 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.shared.id.DeploymentId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.SimulatedPlatform.Machine;
 import io.swell.controller.nodes.machines.Times;
+import io.swell.shared.id.DeploymentId;
 import io.swell.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,8 @@ class PoolSimulationTest {
 
         cluster.scale("api", 2).run(13);
         assertThat(cluster.fleet.of(api).health()).isEqualTo(DeploymentHealth.HEALTHY);
-        assertThat(cluster.fleet.of(api).detail()).isEqualTo("2 replicas wait for a node that is on its way, expected in about 20 s");
+        assertThat(cluster.fleet.of(api).detail())
+                .isEqualTo("2 replicas wait for a node that is on its way, expected in about 20 s");
 
         cluster.scale("api", 4 * MAX_NODES + 1).run(5);
         assertThat(cluster.fleet.of(api).health()).as("beyond max-nodes").isEqualTo(DeploymentHealth.DEGRADED);

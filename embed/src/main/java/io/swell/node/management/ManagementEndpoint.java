@@ -1,6 +1,5 @@
 package io.swell.node.management;
 
-import io.swell.shared.input.BadInput;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -15,6 +14,7 @@ import io.swell.service.outside.OutsideCalls;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.ControllerCommand;
 import java.net.URI;
 import java.time.Duration;
@@ -55,7 +55,9 @@ public final class ManagementEndpoint {
      * @throws io.swell.shared.config.InvalidConfiguration if not
      */
     public static void check(ManagementSettings settings) {
-if (settings.enabled()) { requireOwnParts(); }
+        if (settings.enabled()) {
+            requireOwnParts();
+        }
         if (settings.enabled()) {
             settings.tokenFile().ifPresent(TokenFile::open);
         }
@@ -73,9 +75,9 @@ if (settings.enabled()) { requireOwnParts(); }
             Function<DeploymentId, OutsideCalls> clients) {
         ManagementSettings settings = process.management();
         ControllerClient client = new ControllerClient(system, controller, settings.controllerTimeout());
-        List<ManagementPart.Answers> parts =
-                parts().stream().map(part -> part.start(system, process, client))
-                        .toList();
+        List<ManagementPart.Answers> parts = parts().stream()
+                .map(part -> part.start(system, process, client))
+                .toList();
         AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
         ManagementRoutes routes = new ManagementRoutes(
                 system, settings, access, client, new CallRoutes(system, process, client, clients), parts);
@@ -163,16 +165,25 @@ if (settings.enabled()) { requireOwnParts(); }
     }
 
     private static List<ManagementPart> parts() {
-        return ServiceLoader.load(ManagementPart.class, ManagementEndpoint.class.getClassLoader()).stream().map(ServiceLoader.Provider::get).toList();
+        return ServiceLoader.load(ManagementPart.class, ManagementEndpoint.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
     }
 
     /** Three of Swell's jars register a part in a file of the same name. A merged jar could silently lose its health checks. */
     private static void requireOwnParts() {
-        List<String> found = parts().stream().map(part -> part.getClass().getName()).toList();
-        for (String own : List.of("io.swell.node.health.HealthPart", "io.swell.node.page.PagePart", "io.swell.node.prometheus.MetricsPart")) {
-            if (!found.contains(own) && ManagementEndpoint.class.getResource("/" + own.replace('.', '/') + ".class") != null) {
-                throw new BadInput(List.of("META-INF/services lacks " + own + ": a merged jar must append those files. Add a"
-                        + " ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar; see docs/one-jar.md"));
+        List<String> found =
+                parts().stream().map(part -> part.getClass().getName()).toList();
+        for (String own : List.of(
+                "io.swell.node.health.HealthPart",
+                "io.swell.node.page.PagePart",
+                "io.swell.node.prometheus.MetricsPart")) {
+            if (!found.contains(own)
+                    && ManagementEndpoint.class.getResource("/" + own.replace('.', '/') + ".class") != null) {
+                throw new BadInput(
+                        List.of(
+                                "META-INF/services lacks " + own + ": a merged jar must append those files. Add a"
+                                        + " ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar; see docs/one-jar.md"));
             }
         }
     }

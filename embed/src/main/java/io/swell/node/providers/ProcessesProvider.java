@@ -1,6 +1,5 @@
 package io.swell.node.providers;
 
-import java.util.concurrent.TimeUnit;
 import akka.Done;
 import akka.actor.ActorRef;
 import akka.actor.CoordinatedShutdown;
@@ -39,6 +38,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,10 +205,15 @@ public final class ProcessesProvider implements NodeProvider {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         // A process that still drains ends by itself, so this node goes on before Akka would warn.
-        long patience = CoordinatedShutdown.get(system()).timeout(CoordinatedShutdown.PhaseClusterShutdown()).toMillis() * 4 / 5;
+        long patience = CoordinatedShutdown.get(system())
+                        .timeout(CoordinatedShutdown.PhaseClusterShutdown())
+                        .toMillis()
+                * 4
+                / 5;
         return CompletableFuture.allOf(
                         children.values().stream().map(ChildProcess::leave).toArray(CompletableFuture[]::new))
-                .thenApply(all -> Done.getInstance()).completeOnTimeout(Done.getInstance(), patience, TimeUnit.MILLISECONDS);
+                .thenApply(all -> Done.getInstance())
+                .completeOnTimeout(Done.getInstance(), patience, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.swell.node.remoting;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
 import akka.event.Logging;
 import akka.event.slf4j.Slf4jLogger;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
@@ -25,7 +25,9 @@ public final class NodeLogger extends Slf4jLogger {
         if (message instanceof MemberEvent event) {
             departed.set(
                     event.member().address().toString(),
-                    event instanceof ClusterEvent.MemberLeft || event instanceof ClusterEvent.MemberExited || event instanceof ClusterEvent.MemberRemoved);
+                    event instanceof ClusterEvent.MemberLeft
+                            || event instanceof ClusterEvent.MemberExited
+                            || event instanceof ClusterEvent.MemberRemoved);
         } else if (message instanceof Logging.Warning warning && departed.explain(String.valueOf(warning.message()))) {
             super.aroundReceive(receive, new Logging.Debug(warning.logSource(), warning.logClass(), warning.message()));
         } else {
@@ -49,7 +51,8 @@ public final class NodeLogger extends Slf4jLogger {
 
         /** Akka's warnings have neither a cause nor a marker, so their text decides. */
         boolean explain(String warning) {
-            return warning.contains("StreamTcpException") && addresses.stream().anyMatch(address -> warning.contains("[" + address + "]"));
+            return warning.contains("StreamTcpException")
+                    && addresses.stream().anyMatch(address -> warning.contains("[" + address + "]"));
         }
     }
 }

@@ -18,6 +18,8 @@ class NodeLoggerTest {
         assertThat(departed.explain("[" + node + "] SSLHandshakeException")).isFalse();
 
         departed.set(node, false);
-        assertThat(departed.explain(lost.replace("%s", node))).as("after it has joined again").isFalse();
+        assertThat(departed.explain(lost.replace("%s", node)))
+                .as("after it has joined again")
+                .isFalse();
     }
 }

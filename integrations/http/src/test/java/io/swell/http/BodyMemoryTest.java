@@ -1,6 +1,5 @@
 package io.swell.http;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -8,6 +7,7 @@ import io.swell.shared.config.HttpSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BodyMemoryTest {
@@ -17,20 +17,23 @@ class BodyMemoryTest {
     private BodyMemory memory = memoryWith("max-buffered-size = 1MiB");
 
     private static BodyMemory memoryWith(String settings) {
-        return new BodyMemory(HttpSettings.fromConfig(ConfigFactory.parseString(settings).atPath("swell.http").withFallback(ConfigFactory.load())), 0);
+        return new BodyMemory(
+                HttpSettings.fromConfig(
+                        ConfigFactory.parseString(settings).atPath("swell.http").withFallback(ConfigFactory.load())),
+                0);
     }
 
     /** An upload that sends whenever it may. */
     private final class Sender {
         final int size;
- final boolean isAnnounced;
+        final boolean isAnnounced;
         final BodyMemory.Claim claim;
         int sent;
         boolean isAwake = true;
 
         Sender(int size, boolean isAnnounced) {
             this.size = size;
-this.isAnnounced = isAnnounced;
+            this.isAnnounced = isAnnounced;
             this.claim = memory.new Claim(isAnnounced ? size : memory.largestBody(), () -> isAwake = true);
         }
 
@@ -49,8 +52,8 @@ this.isAnnounced = isAnnounced;
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             int mebibytes = 1 + round % 4;
-memory = memoryWith("max-request-size = 768KiB, max-buffered-size = " + mebibytes + "MiB");
-List<Sender> open = new ArrayList<>();
+            memory = memoryWith("max-request-size = 768KiB, max-buffered-size = " + mebibytes + "MiB");
+            List<Sender> open = new ArrayList<>();
             for (int i = 0; i < 30; i++) {
                 open.add(new Sender(
                         1 + random.nextInt(random.nextBoolean() ? FOR_LARGE : 20_000), random.nextBoolean()));
@@ -89,7 +92,8 @@ List<Sender> open = new ArrayList<>();
     @Test
     void bodiesOfUnknownSizeArriveTogether() {
         memory = memoryWith("max-buffered-size = 32MiB");
-        List<Sender> all = Stream.generate(() -> new Sender(200_000, false)).limit(80).toList();
+        List<Sender> all =
+                Stream.generate(() -> new Sender(200_000, false)).limit(80).toList();
         for (int piece = 0; piece < 10; piece++) {
             assertThat(all).allMatch(sender -> sender.send(20_000));
         }

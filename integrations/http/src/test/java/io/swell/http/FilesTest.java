@@ -137,14 +137,18 @@ class FilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             KOI8-R       | чай  | ''                   | ''           | text/plain; Charset="koi8-r"
             Shift_JIS    | 表示 | ; charset=Shift_JIS  | ''           | text/plain
             windows-1251 | чай  | ''                   | windows-1251 | ''
             ISO-8859-1   | thé  | ; charset=ISO-8859-1 | ''           | ''
             UTF-8        | thé  | ; charset=ISO-8859-1 | ''           | ''
             """)
-    void textIsReadInTheCharsetOfItsPartOrForm(String charset, String title, String ofForm, String hidden, String type) throws Exception {
+    void textIsReadInTheCharsetOfItsPartOrForm(String charset, String title, String ofForm, String hidden, String type)
+            throws Exception {
         String part = "\r\n--b\r\nContent-Disposition: form-data; name=";
         String form = part + "pages[]; filename=1\r\nContent-Type: video/*\r\n\r\na"
                 + part + "title\r\nContent-Type: " + type + "\r\n\r\n" + title

@@ -1,7 +1,5 @@
 package io.swell.http;
 
-import java.util.stream.IntStream;
-import java.util.function.Function;
 import static io.swell.http.Client.headFor;
 import static io.swell.http.Client.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -22,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A node with a heap of 96 MB gets bad input and large uploads, while another caller goes on calling. */
@@ -46,7 +46,7 @@ class SmallHeapIT {
 
     @Test
     void badInputGetsAStatusAndOneLineWhileOthersAreServed() throws Exception {
-servesOthersDuring(url -> {
+        servesOthersDuring(url -> {
             List<Callable<Integer>> bad = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 bad.add(() -> problem(url, "/shop/buy", "{\"item\": tea}", 400));
@@ -65,7 +65,8 @@ servesOthersDuring(url -> {
             }
             bad.add(() -> tooSlow(url));
             bad.add(() -> unread(url));
-return bad; });
+            return bad;
+        });
     }
 
     @Test
@@ -77,10 +78,17 @@ return bad; });
                 .<Callable<Integer>>mapToObj(i -> () -> {
                     try (Client client = new Client(url)) {
                         switch (i % 3) {
-                            case 0 -> client.send(headFor("/shop/length", plain.length)).send(plain);
-                            case 1 -> client.send(headFor("/shop/length", packed.length, "Content-Encoding: gzip")).send(packed);
-                            default -> client.send(Client.head("POST", "/shop/length", "Transfer-Encoding: chunked"))
-                                    .send(Integer.toHexString(plain.length) + "\r\n").send(plain).send("\r\n0\r\n\r\n");
+                            case 0 ->
+                                client.send(headFor("/shop/length", plain.length))
+                                        .send(plain);
+                            case 1 ->
+                                client.send(headFor("/shop/length", packed.length, "Content-Encoding: gzip"))
+                                        .send(packed);
+                            default ->
+                                client.send(Client.head("POST", "/shop/length", "Transfer-Encoding: chunked"))
+                                        .send(Integer.toHexString(plain.length) + "\r\n")
+                                        .send(plain)
+                                        .send("\r\n0\r\n\r\n");
                         }
                         assertThat(client.read().result().asInt()).isEqualTo(letters);
                         return i;

@@ -34,6 +34,8 @@ class PublicApiTest {
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .map(dependency -> dependency.getTargetClass().getBaseComponentType())
                         .filter(PublicApiTest::isOfOtherModule)
+                        // The starter's own rules, which it shares with the commands.
+                        .filter(type -> !type.getPackageName().equals("io.swell.shared.config.properties"))
                         .distinct())
                 .hasSizeGreaterThan(10)
                 .allMatch(type -> isListed(type, api));

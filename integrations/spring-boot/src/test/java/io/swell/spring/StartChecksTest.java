@@ -212,9 +212,9 @@ class StartChecksTest {
         assertThat(List.of(
                         "Reader(shelf) injects the class UnchangedShelf",
                         "Leave UnchangedShelf a @Service",
-"deployment=shelf",
-"Shelf cannot join the transaction of Lending.lendAll;",
-"Shelf passes JPA entities (Author, Book) in authors, lend.",
+                        "deployment=shelf",
+                        "Shelf cannot join the transaction of Lending.lendAll;",
+                        "Shelf passes JPA entities (Author, Book) in authors, lend.",
                         "UnchangedShelf: @RestController has no effect",
                         "UnchangedShelf: the scope request has no effect",
                         "UnchangedShelf: Ordered does not order the client",

@@ -1,10 +1,6 @@
 package io.swell.shared.json;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import java.nio.charset.Charset;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Locale;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JavaType;
@@ -16,16 +12,20 @@ import io.swell.shared.protocol.service.Upload.Item;
 import io.swell.value.Blob;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,10 +179,16 @@ final class FormJson {
         String name = declared.find() ? declared.group(1) : UTF_8.name();
         try {
             Charset charset = Charset.forName(name);
-            String text = (charset.equals(US_ASCII) ? UTF_8 : charset).newDecoder().decode(ByteBuffer.wrap(item.bytes())).toString();
+            String text = (charset.equals(US_ASCII) ? UTF_8 : charset)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(item.bytes()))
+                    .toString();
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            throw BadInput.of(slot.name(), "must be text in " + name + ", or name its charset in Content-Type", item.bytes().length + " other bytes");
+            throw BadInput.of(
+                    slot.name(),
+                    "must be text in " + name + ", or name its charset in Content-Type",
+                    item.bytes().length + " other bytes");
         } catch (IllegalArgumentException e) {
             throw BadInput.of(slot.name(), "must have a known charset, such as UTF-8", name);
         }

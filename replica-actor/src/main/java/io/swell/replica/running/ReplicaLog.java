@@ -174,7 +174,7 @@ public final class ReplicaLog {
                 replicas);
     }
 
-    /** @param hasController false when the whole cluster stops, where no replacement is expected */
+    /** Warns only if a controller answers: when the whole cluster stops, no replacement is expected. */
     public void drainsByItself(int replicas, boolean hasController) {
         if (!hasController) {
             LOGGER.info("Host drains its replicas, since no controller answers. host={} replicas={}", source, replicas);

@@ -8,10 +8,7 @@ import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.Upload;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,8 +96,15 @@ public final class BodyFormat {
 
     private List<Upload.Item> parts(byte[] bytes, int size) {
         List<FormPart> parts = Multipart.split(bytes, size, type.parameter("boundary"));
-        Charset ofForm = parts.stream().flatMap(part -> part.charsetOfForm().stream()).findFirst().map(BodyFormat::charset).orElse(charset);
-        return parts.stream().filter(part -> part.charsetOfForm().isEmpty()).map(part -> part.item(ofForm)).toList();
+        Charset ofForm = parts.stream()
+                .flatMap(part -> part.charsetOfForm().stream())
+                .findFirst()
+                .map(BodyFormat::charset)
+                .orElse(charset);
+        return parts.stream()
+                .filter(part -> part.charsetOfForm().isEmpty())
+                .map(part -> part.item(ofForm))
+                .toList();
     }
 
     private JsonCall file(byte[] bytes, int size, FileDetails details, String notJson) {
@@ -116,7 +120,11 @@ public final class BodyFormat {
         List<Upload.Item> items = new ArrayList<>(ofBody);
         details.parameters().forEach((name, values) -> {
             for (String value : values) {
-                items.add(new Upload.Item(Encodings.text(name, UTF_8), Encodings.text(value, UTF_8).getBytes(UTF_8), "", ""));
+                items.add(new Upload.Item(
+                        Encodings.text(name, UTF_8),
+                        Encodings.text(value, UTF_8).getBytes(UTF_8),
+                        "",
+                        ""));
             }
         });
         return JsonCall.of(new Upload(items, notJson));

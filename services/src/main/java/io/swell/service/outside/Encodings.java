@@ -29,7 +29,8 @@ final class Encodings {
     static String text(String raw, Charset declared) {
         byte[] bytes = raw.getBytes(ISO_8859_1);
         Charset charset = actual(bytes, declared);
-        return new String(bytes, !charset.equals(ISO_8859_1) && isValid(ByteBuffer.wrap(bytes), charset) ? charset : WESTERN);
+        return new String(
+                bytes, !charset.equals(ISO_8859_1) && isValid(ByteBuffer.wrap(bytes), charset) ? charset : WESTERN);
     }
 
     /** Some clients declare Latin-1 or ASCII for every form. Text that really is Latin-1 is hardly ever valid UTF-8. */

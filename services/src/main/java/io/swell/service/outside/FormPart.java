@@ -49,7 +49,9 @@ final class FormPart {
 
     /** The charset of the whole form, if this is the hidden field in which a browser names it. */
     Optional<String> charsetOfForm() {
-        return HeaderValue.parse(header("content-disposition")).parameter("name").equals("_charset_")
+        return HeaderValue.parse(header("content-disposition"))
+                        .parameter("name")
+                        .equals("_charset_")
                 ? Optional.of(new String(content, 0, Math.min(content.length, LONGEST_CHARSET), ISO_8859_1).strip())
                 : Optional.empty();
     }
@@ -63,7 +65,9 @@ final class FormPart {
         String fileName = disposition.fileName();
         byte[] bytes = decodedContent();
         // Mail libraries repeat the file's name here, and a media type has only ASCII.
-        String type = header("content-type").replaceAll("(?i);\\s*+name=(\"[^\"]*+\"|[^;]*+)", "").replace('\t', ' ');
+        String type = header("content-type")
+                .replaceAll("(?i);\\s*+name=(\"[^\"]*+\"|[^;]*+)", "")
+                .replace('\t', ' ');
         return new Upload.Item(name, bytes, fileName.isEmpty() ? typeOfField(type, bytes, ofForm) : type, fileName);
     }
 
@@ -81,7 +85,8 @@ final class FormPart {
 
     private byte[] decodedContent() {
         if (header("content-encoding").matches("(?i).*(gzip|deflate|compress|br|zstd).*")) {
-            throw refusal(415, "Content-Encoding", "must be left out: compress the whole body", header("content-encoding"));
+            throw refusal(
+                    415, "Content-Encoding", "must be left out: compress the whole body", header("content-encoding"));
         }
         String encoding = header("content-transfer-encoding").toLowerCase(Locale.ROOT);
         try {
@@ -89,10 +94,16 @@ final class FormPart {
                 case "", "7bit", "8bit", "binary" -> content;
                 case "base64" -> Encodings.base64(content);
                 case "quoted-printable" -> Encodings.quotedPrintable(content);
-                default -> throw refusal(415, "Content-Transfer-Encoding", "must be binary, 8bit, 7bit, base64 or quoted-printable", encoding);
+                default ->
+                    throw refusal(
+                            415,
+                            "Content-Transfer-Encoding",
+                            "must be binary, 8bit, 7bit, base64 or quoted-printable",
+                            encoding);
             };
         } catch (IllegalArgumentException e) {
-            throw new BadBody(400, "a part is not valid " + encoding + ", although its Content-Transfer-Encoding says so");
+            throw new BadBody(
+                    400, "a part is not valid " + encoding + ", although its Content-Transfer-Encoding says so");
         }
     }
 

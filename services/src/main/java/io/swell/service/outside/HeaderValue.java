@@ -1,17 +1,18 @@
 package io.swell.service.outside;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.URLEncoder;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
+
 import io.swell.shared.input.LogText;
 import io.swell.shared.input.ShortText;
 import io.swell.value.Blob;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -27,7 +28,8 @@ public record HeaderValue(String value, Map<String, String> parameters) {
             Pattern.compile("\\G;[\\s;]*+([^\\s=;]++)\\s*+=\\s*+(?:\"((?:[^\"\\\\]++|\\\\\"?+)*+)\"\\s*+|([^;]*+))");
 
     /** RFC 2047, as .NET and mail libraries write names. White space between two words does not count. */
-    private static final Pattern ENCODED_WORD = Pattern.compile("=\\?([\\w-]++)\\?([BbQq])\\?([^?]*+)\\?=(?:\\s++(?==\\?))?");
+    private static final Pattern ENCODED_WORD =
+            Pattern.compile("=\\?([\\w-]++)\\?([BbQq])\\?([^?]*+)\\?=(?:\\s++(?==\\?))?");
 
     /** Some clients on Windows send the whole path. */
     private static final Pattern WINDOWS_FOLDER = Pattern.compile("^(?:[A-Za-z]:|\\\\)(?=\\\\).*\\\\");
@@ -61,7 +63,9 @@ public record HeaderValue(String value, Map<String, String> parameters) {
      */
     String fileName() {
         try {
-            return Blob.of(new byte[0]).named(WINDOWS_FOLDER.matcher(decoded("filename")).replaceFirst("")).fileName();
+            return Blob.of(new byte[0])
+                    .named(WINDOWS_FOLDER.matcher(decoded("filename")).replaceFirst(""))
+                    .fileName();
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }
@@ -76,9 +80,11 @@ public record HeaderValue(String value, Map<String, String> parameters) {
         try {
             String[] extended = extended(name).split("'", 3);
             if (extended.length == 3 && !extended[2].isEmpty()) {
-                return URLDecoder.decode(extended[2].replace("+", "%2B"), extended[0].isEmpty() ? UTF_8 : Charset.forName(extended[0]));
+                return URLDecoder.decode(
+                        extended[2].replace("+", "%2B"), extended[0].isEmpty() ? UTF_8 : Charset.forName(extended[0]));
             }
-            String plain = parameter(name).replace("%0A", "\n").replace("%0D", "\r").replace("%22", "\"");
+            String plain =
+                    parameter(name).replace("%0A", "\n").replace("%0D", "\r").replace("%22", "\"");
             return ENCODED_WORD.matcher(plain).replaceAll(word -> Matcher.quoteReplacement(textOf(word)));
         } catch (IllegalArgumentException e) {
             throw invalid(e);
@@ -90,7 +96,8 @@ public record HeaderValue(String value, Map<String, String> parameters) {
         StringBuilder joined = new StringBuilder(parameters.containsKey(name + "*0") ? "''" : "");
         for (int i = 0; ; i++) {
             String key = name + "*" + i;
-            String section = parameter(key + "*") + URLEncoder.encode(parameter(key), UTF_8).replace('+', ' ');
+            String section = parameter(key + "*")
+                    + URLEncoder.encode(parameter(key), UTF_8).replace('+', ' ');
             if (section.isEmpty()) {
                 return i == 0 ? parameter(name + "*") : joined.toString();
             }
@@ -106,6 +113,7 @@ public record HeaderValue(String value, Map<String, String> parameters) {
     }
 
     private static BadBody invalid(IllegalArgumentException e) {
-        return new BadBody(400, LogText.oneLine(ShortText.of("Content-Disposition is not valid: " + e.getMessage(), 300)));
+        return new BadBody(
+                400, LogText.oneLine(ShortText.of("Content-Disposition is not valid: " + e.getMessage(), 300)));
     }
 }

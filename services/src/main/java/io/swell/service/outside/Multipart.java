@@ -101,6 +101,7 @@ final class Multipart {
         }
         throw new BadBody(
                 400,
-                "each part of a form must have headers of at most " + LONGEST_HEADERS + " bytes, and then a blank line");
+                "each part of a form must have headers of at most " + LONGEST_HEADERS
+                        + " bytes, and then a blank line");
     }
 }

@@ -39,8 +39,20 @@ public final class ExceptionRules {
             Set.of(Throwable.class, Exception.class, RuntimeException.class, Error.class);
 
     /** Second parts of package names that many organisations share, as in {@code io.github.name} and {@code uk.co.name}. */
-    private static final Set<String> SHARED_DOMAINS =
-            Set.of("github", "gitlab", "bitbucket", "apache", "eclipse", "springframework", "co", "com", "org", "net", "ac", "edu", "gov");
+    private static final Set<String> SHARED_DOMAINS = Set.of(
+            "github",
+            "gitlab",
+            "bitbucket",
+            "apache",
+            "eclipse",
+            "springframework",
+            "co",
+            "com",
+            "org",
+            "net",
+            "ac",
+            "edu",
+            "gov");
 
     private static final int LONGEST_TOP_LEVEL_DOMAIN = 3;
 

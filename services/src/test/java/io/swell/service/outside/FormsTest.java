@@ -22,18 +22,50 @@ class FormsTest {
     private static final String END = "\r\n--edge--";
 
     private static final List<String> FRAGMENTS = List.of(
-            "\r\n", "\n", "\r", "--", "--edge", "\r\n--edge\r\n", "\r\n ", " ", "\"", "\\", "\\\"", ";", "=", ":", "%", "=4", "ÿ",
-            "; name=", "; filename=", "; filename*=UTF-8''%C3", "; filename*0*=x'", "; filename*1=", "=?utf-8?B?YQ==?=", "=?l1?Q?=E4?=",
-            "C:\\", "\r\nContent-Type: text/plain; name=\"", "\r\nContent-Type: multipart/mixed",
-            PART + "name=_charset_\r\n\r\nISO-2022-JP\r\n", PART + "name=a\r\n\r\n\r\n");
+            "\r\n",
+            "\n",
+            "\r",
+            "--",
+            "--edge",
+            "\r\n--edge\r\n",
+            "\r\n ",
+            " ",
+            "\"",
+            "\\",
+            "\\\"",
+            ";",
+            "=",
+            ":",
+            "%",
+            "=4",
+            "ÿ",
+            "; name=",
+            "; filename=",
+            "; filename*=UTF-8''%C3",
+            "; filename*0*=x'",
+            "; filename*1=",
+            "=?utf-8?B?YQ==?=",
+            "=?l1?Q?=E4?=",
+            "C:\\",
+            "\r\nContent-Type: text/plain; name=\"",
+            "\r\nContent-Type: multipart/mixed",
+            PART + "name=_charset_\r\n\r\nISO-2022-JP\r\n",
+            PART + "name=a\r\n\r\n\r\n");
 
     private static List<Upload.Item> read(String form) {
         byte[] bytes = form.getBytes(ISO_8859_1);
-        return Objects.requireNonNull(new BodyFormat("multipart/form-data; boundary=edge").form(bytes, bytes.length).upload()).items();
+        return Objects.requireNonNull(new BodyFormat("multipart/form-data; boundary=edge")
+                        .form(bytes, bytes.length)
+                        .upload())
+                .items();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
             filename="cafÃ©.txt"
             filename="café.txt"
             FILENAME = café.txt
@@ -45,11 +77,17 @@ class FormsTest {
             filename="D:\\Menus\\café.txt"
             """)
     void aFileNameIsTheSameInEveryNotation(String written) {
-        assertThat(read(PART + "name=a;\r\n\t" + written + "\r\n\r\n" + END).get(0).fileName()).isEqualTo("café.txt");
+        assertThat(read(PART + "name=a;\r\n\t" + written + "\r\n\r\n" + END)
+                        .get(0)
+                        .fileName())
+                .isEqualTo("café.txt");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Content-Transfer-Encoding: base64           | not valid base64
             Content-Transfer-Encoding: quoted-printable | not valid quoted-printable
             Content-Transfer-Encoding: x-uuencode       | x-uuencode
@@ -67,7 +105,8 @@ class FormsTest {
     void contentArrivesUnchangedInEveryEncodingAndWithBothLineEnds() {
         Seeds.check(5_000, random -> {
             byte[] content = content(random);
-            assertThat(read(form(content, random))).hasSize(2).allSatisfy(item -> assertThat(item.bytes()).isEqualTo(content));
+            assertThat(read(form(content, random))).hasSize(2).allSatisfy(item -> assertThat(item.bytes())
+                    .isEqualTo(content));
         });
     }
 
@@ -76,7 +115,10 @@ class FormsTest {
         Seeds.check(10_000, random -> {
             String form = damagedForm(random);
             try {
-                assertThat(read(form).stream().mapToInt(item -> item.bytes().length).sum()).isLessThan(form.length());
+                assertThat(read(form).stream()
+                                .mapToInt(item -> item.bytes().length)
+                                .sum())
+                        .isLessThan(form.length());
             } catch (BadBody refused) {
                 assertThat(refused.why()).hasLineCount(1).hasSizeLessThan(1_000);
             }
@@ -84,7 +126,8 @@ class FormsTest {
     }
 
     private static byte[] content(SplittableRandom random) {
-        List<String> pieces = List.of("\r", "\n", "\r\n--edgeX", "\r\n--edge--X", "\r\n--edg", "x--edge", "=", "ÿ\0", " ");
+        List<String> pieces =
+                List.of("\r", "\n", "\r\n--edgeX", "\r\n--edge--X", "\r\n--edg", "x--edge", "=", "ÿ\0", " ");
         StringBuilder content = new StringBuilder();
         random.ints(random.nextInt(12), 0, pieces.size()).forEach(i -> content.append(pieces.get(i)));
         return content.toString().getBytes(ISO_8859_1);
@@ -92,14 +135,20 @@ class FormsTest {
 
     private static String form(byte[] content, SplittableRandom random) {
         String line = random.nextBoolean() ? "\r\n" : "\n";
-        String encoded = switch (random.nextInt(3)) {
-            case 0 -> "BASE64" + line + line + Base64.getMimeEncoder().encodeToString(content);
-            case 1 -> "quoted-printable" + line + line + HexFormat.ofDelimiter("=" + line).withPrefix("=").formatHex(content);
-            default -> "binary" + line + line + new String(content, ISO_8859_1);
-        };
-        String part = "--edge" + " ".repeat(random.nextInt(2)) + line + "content-disposition: form-data; name=\"a\"" + line
-                + "Content-Transfer-Encoding: " + encoded + line;
-        return (random.nextBoolean() ? "" : "preamble" + line) + part + part + "--edge--" + line.repeat(random.nextInt(3));
+        String encoded =
+                switch (random.nextInt(3)) {
+                    case 0 -> "BASE64" + line + line + Base64.getMimeEncoder().encodeToString(content);
+                    case 1 ->
+                        "quoted-printable" + line + line
+                                + HexFormat.ofDelimiter("=" + line)
+                                        .withPrefix("=")
+                                        .formatHex(content);
+                    default -> "binary" + line + line + new String(content, ISO_8859_1);
+                };
+        String part = "--edge" + " ".repeat(random.nextInt(2)) + line + "content-disposition: form-data; name=\"a\""
+                + line + "Content-Transfer-Encoding: " + encoded + line;
+        return (random.nextBoolean() ? "" : "preamble" + line) + part + part + "--edge--"
+                + line.repeat(random.nextInt(3));
     }
 
     static String damagedForm(SplittableRandom random) {

@@ -107,7 +107,7 @@ class ExceptionRulesTest {
         "uk.co.acme.errors, uk.co.acme",
         "org.apache.lucene.index, org.apache.lucene",
         "org.springframework.samples.vets, org.springframework.samples",
-"shop.errors, shop",
+        "shop.errors, shop",
         "app, app",
         "'', ''"
     })

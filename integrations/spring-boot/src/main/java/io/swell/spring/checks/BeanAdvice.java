@@ -26,7 +26,8 @@ final class BeanAdvice {
         Map<String, List<String>> places = new LinkedHashMap<>();
         for (String difference : differences) {
             int colon = Math.max(0, difference.indexOf(": "));
-            places.computeIfAbsent(difference.substring(colon), first -> new ArrayList<>()).add(difference.substring(0, colon));
+            places.computeIfAbsent(difference.substring(colon), first -> new ArrayList<>())
+                    .add(difference.substring(0, colon));
         }
         places.forEach((what, where) -> lines.add(some(where) + what));
         String advice = obstacles.isEmpty()
@@ -34,7 +35,8 @@ final class BeanAdvice {
                 : "Leave " + bean + " a @Service, and make a deployment only of work that takes and returns values";
         return lines.isEmpty()
                 ? Optional.empty()
-                : Optional.of(advice + ". deployment=" + deployment + lines.stream().map(line -> "\n  " + line + ".").collect(Collectors.joining()));
+                : Optional.of(advice + ". deployment=" + deployment
+                        + lines.stream().map(line -> "\n  " + line + ".").collect(Collectors.joining()));
     }
 
     /** The first names, and the number of the others. */

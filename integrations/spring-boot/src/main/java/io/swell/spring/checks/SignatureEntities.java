@@ -1,12 +1,10 @@
 package io.swell.spring.checks;
 
-import java.util.Optional;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -36,8 +34,10 @@ final class SignatureEntities {
         }
         return methods.isEmpty()
                 ? Optional.empty()
-                : Optional.of(service.getSimpleName() + " passes JPA entities (" + BeanAdvice.some(all) + ") in " + BeanAdvice.some(methods)
-                        + ". Another node gets a detached copy, so lazy relations fail, and changes and generated ids are lost; use records");
+                : Optional.of(
+                        service.getSimpleName() + " passes JPA entities (" + BeanAdvice.some(all) + ") in "
+                                + BeanAdvice.some(methods)
+                                + ". Another node gets a detached copy, so lazy relations fail, and changes and generated ids are lost; use records");
     }
 
     private static Set<String> entitiesOf(Class<?> service, Method method) {

@@ -1,7 +1,5 @@
 package io.swell.spring.checks;
 
-import java.util.LinkedHashSet;
-import java.util.Optional;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.DeploymentConfig;
@@ -11,9 +9,10 @@ import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.settings.SpringSettings.InTransaction;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,18 +35,23 @@ public record StartChecks(
         Set<Class<?>> elsewhere = new LinkedHashSet<>(calledServices);
         for (DeploymentBean bean : deployments) {
             bean.service().ifPresent(elsewhere::remove);
-            List<String> obstacles = Stream.of(bean.service().flatMap(SignatureEntities::of), bean.service().flatMap(this::transactionalCallers))
+            List<String> obstacles = Stream.of(
+                            bean.service().flatMap(SignatureEntities::of),
+                            bean.service().flatMap(this::transactionalCallers))
                     .flatMap(Optional::stream)
                     .toList();
-            List<String> differences = BeanDifferences.of(bean, beans, settings.propagatesUser().orElse(false));
-            BeanAdvice.of(bean.type().getSimpleName(), bean.deployment(), obstacles, differences).ifPresent(advice -> LOG.warn("{}", advice));
+            List<String> differences =
+                    BeanDifferences.of(bean, beans, settings.propagatesUser().orElse(false));
+            BeanAdvice.of(bean.type().getSimpleName(), bean.deployment(), obstacles, differences)
+                    .ifPresent(advice -> LOG.warn("{}", advice));
         }
         elsewhere.forEach(service -> transactionalCallers(service).ifPresent(callers -> LOG.warn("{}.", callers)));
     }
 
     private Optional<String> transactionalCallers(Class<?> service) {
         boolean isChecked = settings.callsInTransactions() != InTransaction.ALLOW
-                && ClassUtils.isPresent("org.springframework.transaction.TransactionDefinition", StartChecks.class.getClassLoader());
+                && ClassUtils.isPresent(
+                        "org.springframework.transaction.TransactionDefinition", StartChecks.class.getClassLoader());
         return isChecked ? TransactionalCallers.of(beans, service) : Optional.empty();
     }
 

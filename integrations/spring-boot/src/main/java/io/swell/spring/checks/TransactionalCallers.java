@@ -1,21 +1,19 @@
 package io.swell.spring.checks;
 
-import java.util.Optional;
 import io.swell.spring.beans.InjectionPoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
@@ -63,10 +61,13 @@ final class TransactionalCallers extends ClassVisitor {
                 .map(ClassUtils::getUserClass)
                 .distinct()
                 .flatMap(type -> new TransactionalCallers(type).describe(service))
-                .distinct().sorted().toList();
+                .distinct()
+                .sorted()
+                .toList();
         return callers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(service.getSimpleName() + " cannot join the transaction of " + BeanAdvice.some(callers) + "; call it outside the transaction, or insert a job within it");
+                : Optional.of(service.getSimpleName() + " cannot join the transaction of " + BeanAdvice.some(callers)
+                        + "; call it outside the transaction, or insert a job within it");
     }
 
     private Stream<String> describe(Class<?> service) {
@@ -81,7 +82,9 @@ final class TransactionalCallers extends ClassVisitor {
         if (transactional.isEmpty() || !readClassFile()) {
             return Stream.empty();
         }
-        return transactional.stream().filter(method -> reaches(method, service)).map(method -> type.getSimpleName() + "." + method.getName());
+        return transactional.stream()
+                .filter(method -> reaches(method, service))
+                .map(method -> type.getSimpleName() + "." + method.getName());
     }
 
     /** False for a generated class. */

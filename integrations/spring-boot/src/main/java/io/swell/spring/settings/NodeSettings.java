@@ -1,16 +1,15 @@
 package io.swell.spring.settings;
 
-import io.swell.shared.config.properties.PropertyValues;
-import io.swell.shared.config.properties.PropertyTree;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.properties.PropertyTree;
+import io.swell.shared.config.properties.PropertyValues;
 import io.swell.spring.SwellConfig;
 import io.swell.spring.SwellDeployment;
 import java.util.ArrayList;
@@ -74,7 +73,10 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
     /** @param sources that with the lowest precedence first */
     private static Config properties(
             List<PropertySource<?>> sources, ConfigurableEnvironment environment, Config defaults) {
-        return PropertyTree.merge(sources.stream().map(SourceProperties::of).toList(), defaults, environment::resolveRequiredPlaceholders);
+        return PropertyTree.merge(
+                sources.stream().map(SourceProperties::of).toList(),
+                defaults,
+                environment::resolveRequiredPlaceholders);
     }
 
     private static List<PropertySource<?>> flatten(Iterable<PropertySource<?>> sources) {

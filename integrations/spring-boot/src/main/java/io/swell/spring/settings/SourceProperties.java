@@ -1,16 +1,12 @@
 package io.swell.spring.settings;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.swell.shared.config.properties.Property;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigOriginFactory;
-import java.util.ArrayList;
+import io.swell.shared.config.properties.Property;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.OriginTrackedResource;
@@ -33,7 +29,11 @@ final class SourceProperties {
         }
         boolean isVariable = source instanceof SystemEnvironmentPropertySource;
         return Stream.of(listed.getPropertyNames())
-                .map(name -> Property.of(name, isVariable, () -> Objects.requireNonNullElse(source.getProperty(name), ""), () -> origin(source, name)))
+                .map(name -> Property.of(
+                        name,
+                        isVariable,
+                        () -> Objects.requireNonNullElse(source.getProperty(name), ""),
+                        () -> origin(source, name)))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.swell.spring.settings;
 
-import io.swell.shared.config.properties.PropertyValues;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
+import io.swell.shared.config.properties.PropertyValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

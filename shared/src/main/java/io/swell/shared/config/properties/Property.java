@@ -1,14 +1,11 @@
 package io.swell.shared.config.properties;
 
-import java.util.function.Supplier;
-import java.util.Optional;
 import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigOriginFactory;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -31,7 +28,8 @@ public record Property(List<String> words, Object value, ConfigOrigin origin, bo
             Pattern.compile("\\w+(_SERVICE_(HOST|PORT\\w*)=.*|_PORT_\\d+_(TCP|UDP)\\w*=.*|_PORT=(tcp|udp)://.*)");
 
     /** Empty if it does not concern the node. The values of others are not asked for, since a source may have to decrypt them. */
-    public static Optional<Property> of(String name, boolean isVariable, Supplier<Object> value, Supplier<ConfigOrigin> origin) {
+    public static Optional<Property> of(
+            String name, boolean isVariable, Supplier<Object> value, Supplier<ConfigOrigin> origin) {
         List<String> words = isVariable ? wordsOfVariable(name) : words(name);
         if (words.size() < 2 || !ROOTS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
             return Optional.empty();

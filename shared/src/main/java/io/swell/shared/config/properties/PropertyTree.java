@@ -1,10 +1,9 @@
 package io.swell.shared.config.properties;
 
-import com.typesafe.config.ConfigOriginFactory;
-import com.typesafe.config.ConfigObject;
 import com.typesafe.config.Config;
-import java.util.function.UnaryOperator;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ public final class PropertyTree {
      * @param placeholders replaces them in a text, or throws {@link IllegalArgumentException}
      */
     public static Config merge(List<List<Property>> sources, Config defaults, UnaryOperator<String> placeholders) {
-        PropertyTree tree = new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
+        PropertyTree tree =
+                new PropertyTree(KnownKeys.of(defaults.root()), ConfigOriginFactory.newSimple("Spring's properties"));
         for (int source = 0; source < sources.size(); source++) {
             for (Property property : sources.get(source)) {
                 if (!property.isVariable() || tree.isMeantForNode(property.words())) {

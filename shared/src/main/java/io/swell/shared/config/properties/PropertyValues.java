@@ -11,10 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.function.UnaryOperator;
 
 /** Converts the value of a property as Spring would. The key's default says which type it needs; the node checks the rest. */
 public final class PropertyValues {

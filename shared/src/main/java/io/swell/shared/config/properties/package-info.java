@@ -1,4 +1,4 @@
-/** Turns properties into configuration by Spring's rules, for the starter and the commands alike. */
+/** Turns properties into configuration by Spring's rules, for the starter and the commands alike. This package is internal. */
 @NullMarked
 package io.swell.shared.config.properties;
 
