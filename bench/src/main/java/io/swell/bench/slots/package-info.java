@@ -1,4 +1,4 @@
-/** Compares {@code max-ongoing-requests = auto} with fixed numbers, on real nodes and in simulations. */
+/** Internal. Compares {@code max-ongoing-requests = auto} with fixed numbers, on real nodes and in simulations. */
 @NullMarked
 package io.swell.bench.slots;
 

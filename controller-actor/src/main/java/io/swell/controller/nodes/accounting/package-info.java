@@ -1,4 +1,4 @@
-/** Adds up what the pools cost, and what their load needed. Read {@code NodeLedger} first. */
+/** Internal. Adds up what the pools cost, and what their load needed. Read {@code NodeLedger} first. */
 @NullMarked
 package io.swell.controller.nodes.accounting;
 

@@ -1,4 +1,4 @@
-/** Tracks which machines each pool has, and which of them must go. Read {@code Pool} first. */
+/** Internal. Tracks which machines each pool has, and which of them must go. Read {@code Pool} first. */
 @NullMarked
 package io.swell.controller.nodes.machines;
 

@@ -1,4 +1,4 @@
-/** Plans where replicas fit, and so which nodes are added and removed. Read {@code Layout} first, then {@code Removals}. */
+/** Internal. Plans where replicas fit, and so which nodes are added and removed. Read {@code Layout} first, then {@code Removals}. */
 @NullMarked
 package io.swell.controller.nodes.planning;
 

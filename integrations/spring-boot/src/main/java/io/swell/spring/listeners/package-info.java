@@ -1,4 +1,4 @@
-/** Scales the application's message listeners, and lets its other work finish before a pool removes the node. */
+/** Internal. Scales the application's message listeners, and lets its other work finish before a pool removes the node. */
 @NullMarked
 package io.swell.spring.listeners;
 
