@@ -1,5 +1,5 @@
 # Rendered from deploy/helm/swell by `npm run render` in check/.
-# Without `from`, all sources may call. A selector would admit only pods, and so no load balancer.
+# The sources that may call. A selector admits only pods; a load balancer needs an ipBlock, or a rule without `from`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -15,6 +15,8 @@ spec:
   ingress:
     - ports:
         - { port: http }
+      from:
+        - namespaceSelector: {}
 ---
 # The cluster's ports give full control of it, so only pods with the label app.kubernetes.io/part-of: swell in this namespace
 # may connect: its own, and those of services that call deployments. The port 25520 of such a service needs a policy of its own.

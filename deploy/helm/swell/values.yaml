@@ -100,7 +100,8 @@ tls: false
 
 networkPolicy:
   enabled: true
-  # The sources that may reach the ports of RELEASE-http, such as [{ ipBlock: { cidr: 10.0.0.0/16 } }]. Empty admits all.
+  # The sources that may reach the ports of RELEASE-http, such as [{ ipBlock: { cidr: 10.0.0.0/16 } }].
+  # Empty admits all pods, and all sources if service.type is LoadBalancer or NodePort.
   callers: []
   # Its pods may reach the management port.
   monitoringNamespace: monitoring

@@ -43,7 +43,7 @@ spec:
     {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-# Without `from`, all sources may call. A selector would admit only pods, and so no load balancer.
+# The sources that may call. A selector admits only pods; a load balancer needs an ipBlock, or a rule without `from`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -63,9 +63,12 @@ spec:
         {{- if $service.applicationPort }}
         - { port: http-app }
         {{- end }}
-      {{- with .Values.networkPolicy.callers }}
+      {{- if .Values.networkPolicy.callers }}
       from:
-        {{- toYaml . | nindent 8 }}
+        {{- toYaml .Values.networkPolicy.callers | nindent 8 }}
+      {{- else if eq ($service.type | default "ClusterIP") "ClusterIP" }}
+      from:
+        - namespaceSelector: {}
       {{- end }}
 {{- end }}
 {{- end }}
