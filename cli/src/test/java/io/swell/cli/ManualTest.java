@@ -30,7 +30,7 @@ class ManualTest {
     private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/.-]+\\.md");
     private static final Pattern KEY = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
 
-    /** Attributes of traces, observations, a package and files, which look like keys. */
+    /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
             "swell.deployment",
             "swell.client.calls",
@@ -40,6 +40,7 @@ class ManualTest {
             "swell.method",
             "swell.request.id",
             "management.view",
+            "spring.config.activate",
             "deployment.js",
             "tls.crt",
             "tls.key");

@@ -88,7 +88,7 @@ class DoctorCommandTest {
             akka.cluster.roles = [backend]                                  | has no role of Swell
             swell { http { enabled = true, port = 0 }, deployments.a {} }   | add http = true
             akka.cluster.downing-provider-class = ""                        | a lost node is never removed
-            akka.remote.artery.large-message-destinations = []              | above 256 KiB cannot be sent
+            akka.remote.artery.large-message-destinations = []              | above 256 KiB delay other
             akka.remote.artery.advanced.inbound-lanes = 4                   | inbound-lanes = 1
             akka.coordinated-shutdown.phases.service-requests-done.timeout = 5s | service-requests-done.timeout = 90s
             """)
