@@ -135,7 +135,15 @@ final class Invariants {
     }
 
     void checkQuiet() {
-        assertThat(cluster.fleet.dueMicros()).as("nothing left to do").isEqualTo(Long.MAX_VALUE);
+        // A suspect of a crash is cleared only by running, so its review goes on while it has no host.
+        boolean hasUnplacedSuspect = SimulatedCluster.IDS.stream()
+                .map(cluster.fleet::of)
+                .anyMatch(view -> view.running() == 0
+                        && view.pending() > 0
+                        && view.detail().startsWith("suspected"));
+        if (!hasUnplacedSuspect) {
+            assertThat(cluster.fleet.dueMicros()).as("nothing left to do").isEqualTo(Long.MAX_VALUE);
+        }
         for (DeploymentId id : SimulatedCluster.IDS) {
             FleetView view = cluster.fleet.of(id);
             int target = cluster.deployed.containsKey(id) ? cluster.targets.getOrDefault(id, 0) : 0;
