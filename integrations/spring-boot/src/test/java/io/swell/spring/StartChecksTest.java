@@ -212,7 +212,7 @@ class StartChecksTest {
         assertThat(List.of(
                         "Reader(shelf) injects the class UnchangedShelf",
                         "Leave UnchangedShelf a @Service",
-                        "deployment=shelf",
+                        "returns values. deployment=shelf",
                         "Shelf cannot join the transaction of Lending.lendAll;",
                         "Shelf passes JPA entities (Author, Book) in authors, lend.",
                         "UnchangedShelf: @RestController has no effect",
