@@ -60,23 +60,18 @@ class VotingResolverTest {
                                 new CountedReports(self, 9, voters::rank)),
                         "resolver");
 
-        // The made-up member is never removed, so the resolver repeats its decision.
-        LoggingTestKit.warn("is downing [" + caller.address() + "],")
-                .withCheckExcess(false)
-                .expect(node.system(), () -> {
-                    resolver.tell(new MemberUp(member(self, "controller")), ActorRef.noSender());
-                    resolver.tell(new MemberUp(member(caller, "handle")), ActorRef.noSender());
-                    resolver.tell(
-                            new SeenChanged(true, immutable(Set.of(self.address(), caller.address()))),
-                            ActorRef.noSender());
-                    resolver.tell(
-                            new ReachabilityChanged(Reachability.empty()
-                                    .unreachable(caller, self)
-                                    .unreachable(self, caller)),
-                            ActorRef.noSender());
-                    resolver.tell(new UnreachableMember(member(caller, "handle")), ActorRef.noSender());
-                    return null;
-                });
+        LoggingTestKit.warn("is downing [" + caller.address() + "],").expect(node.system(), () -> {
+            resolver.tell(new MemberUp(member(self, "controller")), ActorRef.noSender());
+            resolver.tell(new MemberUp(member(caller, "handle")), ActorRef.noSender());
+            resolver.tell(
+                    new SeenChanged(true, immutable(Set.of(self.address(), caller.address()))), ActorRef.noSender());
+            resolver.tell(
+                    new ReachabilityChanged(
+                            Reachability.empty().unreachable(caller, self).unreachable(self, caller)),
+                    ActorRef.noSender());
+            resolver.tell(new UnreachableMember(member(caller, "handle")), ActorRef.noSender());
+            return null;
+        });
     }
 
     private static Member member(UniqueAddress address, String role) {
