@@ -32,13 +32,12 @@ final class ShortageLog {
             return;
         }
         checkedMicros = nowMicros;
-        Set<DeploymentId> now = fleet.unplaced();
+        Set<DeploymentId> now = new HashSet<>(fleet.unplaced());
         logged.retainAll(now);
+        now.removeIf(fleet::awaitsNode);
         for (DeploymentId deployment : now) {
-            if (before.contains(deployment)
-                    && fleet.canStart(deployment)
-                    && !fleet.awaitsNode(deployment)
-                    && logged.add(deployment)) {
+            if (before.contains(deployment) && fleet.canStart(deployment) && logged.add(deployment)) {
+
                 log.warn(
                         "No node has capacity for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
                         deployment,
