@@ -187,7 +187,7 @@ public final class RealSlots implements Bench {
                 result(calls, i -> ends.getOrDefault(i, Double.MAX_VALUE), status.running()),
                 simulated(code, name, calls),
                 status.performance()
-                        .map(ClusterStatus.Performance::sizing)
+                        .flatMap(ClusterStatus.Performance::sizing)
                         .map(it -> it.advice().isEmpty() ? it.reason() : it.advice())
                         .orElse(""));
     }

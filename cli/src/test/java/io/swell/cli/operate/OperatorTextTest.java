@@ -257,7 +257,7 @@ class OperatorTextTest {
                                 "",
                                 "",
                                 "",
-                                new ClusterStatus.ReplicaSizing(5, 0.1, "it waits", "set auto")))
+                                Optional.of(new ClusterStatus.ReplicaSizing(5, 0.1, "it waits", "set auto"))))
                 .build();
 
         assertThat(StatusText.ofOne(orders, BERLIN).get(2)).isEqualTo("orders: set auto");

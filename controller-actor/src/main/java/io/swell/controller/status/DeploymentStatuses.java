@@ -99,7 +99,7 @@ final class DeploymentStatuses {
                             .map(found -> BottleneckText.of(found, watch.finding(), use))
                             .orElse(""),
                     BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)),
-                    sizing(config, recent, use));
+                    Optional.of(sizing(config, recent, use)));
         });
     }
 

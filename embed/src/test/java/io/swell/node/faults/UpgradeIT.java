@@ -71,6 +71,11 @@ class UpgradeIT {
             assertThat(presentCaller.statuses(from)).allSatisfy(status -> assertThat(status.target())
                     .as("target: " + status.decisions())
                     .isEqualTo(REPLICAS));
+            for (NodeProcess node : List.of(first, newSecond, newThird, back, releasedCaller, presentCaller)) {
+                assertThat(node.jvm().output().all())
+                        .filteredOn(line -> line.contains("Failed to deserialize"))
+                        .isEmpty();
+            }
             for (NodeProcess caller : callers) {
                 Line.History history = caller.stopLoad(LONG);
                 FaultCluster.print("upgrade", caller.name() + ": " + history);

@@ -5,7 +5,6 @@ import io.swell.shared.id.DeploymentId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster at an instant, as the controller knows it.
@@ -296,7 +295,7 @@ public record ClusterStatus(
      * @param bottleneck {@code processors} or {@code behind-handler}; empty if nothing shows that more replicas would not help
      * @param diagnosis the bottleneck in a sentence, with its numbers
      * @param cpuAdvice what to declare, if replicas use far more than {@code resources.cpu}; otherwise empty
-     * @param sizing null from a controller of version 0.4
+     * @param sizing empty from a controller of version 0.4
      */
     public record Performance(
             double answersPerSecond,
@@ -306,7 +305,7 @@ public record ClusterStatus(
             String bottleneck,
             String diagnosis,
             String cpuAdvice,
-            @Nullable ReplicaSizing sizing) {
+            Optional<ReplicaSizing> sizing) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Performance {}
@@ -320,7 +319,15 @@ public record ClusterStatus(
                 String bottleneck,
                 String diagnosis,
                 String cpuAdvice) {
-            this(answersPerSecond, atOnce, waitSeconds, workSeconds, bottleneck, diagnosis, cpuAdvice, null);
+            this(
+                    answersPerSecond,
+                    atOnce,
+                    waitSeconds,
+                    workSeconds,
+                    bottleneck,
+                    diagnosis,
+                    cpuAdvice,
+                    Optional.empty());
         }
     }
 

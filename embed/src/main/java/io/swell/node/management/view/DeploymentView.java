@@ -64,16 +64,16 @@ public record DeploymentView(
 
     /** What its fixed {@code max-ongoing-requests} costs; empty if that fits. */
     public String slotAdvice() {
-        return performance == null || performance.sizing() == null
+        return performance == null || performance.sizing().isEmpty()
                 ? ""
-                : performance.sizing().advice();
+                : performance.sizing().get().advice();
     }
 
     /** Why a replica takes as many calls as it does; empty if that is not known. */
     public String slotReason() {
-        return performance == null || performance.sizing() == null
+        return performance == null || performance.sizing().isEmpty()
                 ? ""
-                : performance.sizing().reason();
+                : performance.sizing().get().reason();
     }
 
     /** {@code deadJobs}, or 0 if it is not known. */

@@ -1,8 +1,9 @@
 package io.swell.shared.protocol.history;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The history of one deployment in equal steps. All values are amounts, so that steps can be added up: requests are
@@ -15,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param added the same for the later measures, which version 0.4 neither sends nor reads
  */
 public record DeploymentHistory(
-        DeploymentId deployment, long startMillis, int stepMillis, float[] amounts, float @Nullable [] added) {
+        DeploymentId deployment,
+        long startMillis,
+        int stepMillis,
+        float[] amounts,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) float[] added) {
 
     private static final int FIRST_ADDED = Measure.SLOTS.place();
     private static final int ADDED = Measure.COUNT - FIRST_ADDED;
@@ -97,7 +102,7 @@ public record DeploymentHistory(
         if (measure.place() < FIRST_ADDED) {
             return amounts[step * FIRST_ADDED + measure.place()];
         }
-        return added == null ? 0 : added[step * ADDED + measure.place() - FIRST_ADDED];
+        return added.length == 0 ? 0 : added[step * ADDED + measure.place() - FIRST_ADDED];
     }
 
     /** Sum over all steps. */
