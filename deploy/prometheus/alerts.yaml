@@ -31,11 +31,10 @@ groups:
           summary: Replicas of {{ $labels.deployment }} cannot start or crash their nodes, or its policy cannot be used.
           description: Run "./swell status {{ $labels.deployment }}", which says why, and fix the handler or the configuration.
 
-      # A pool may replace a leaking node within a minute, so this looks back.
       - alert: SwellBadNeighbour
         expr: max_over_time(swell_deployment_suspected[10m]) == 1
         for: 2m
-        labels: { severity: warning }
+        labels: { severity: warning } # a pool may replace a leaking node within a minute, so the rule looks back
         annotations:
           summary: '{{ $labels.deployment }} may be what crashes nodes, or what leaks memory or threads on one.'
           description: Run "./swell status {{ $labels.deployment }}", or read the warnings in the logs if it is over. dedicated-nodes keeps a deployment from its neighbours.
