@@ -163,7 +163,7 @@ class LivePageIT {
 
         browser.click("replay");
         await("the decision", text(".decisions") + ".includes('→ 4')");
-        await("charts", "document.querySelectorAll('.plot canvas').length === 5");
+        await("charts", "document.querySelectorAll('.plot canvas').length === 7");
         await("how long requests waited", "/99 % within [1-9]/.test(" + text(".stack") + ")");
         replaysTheRealRun();
 
