@@ -27,7 +27,9 @@ class ManualTest {
     private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/.-]+\\.md");
+    private static final Pattern NAMED_PAGE = Pattern.compile("\\b(docs/[\\w/.-]+\\.md)#?([\\w-]*)");
+    private static final Pattern NO_SOURCE = Pattern.compile("target|node_modules|\\.git|\\.idea|.*\\.log");
+    private static final long LARGEST_SOURCE_BYTES = 1 << 20;
     private static final Pattern KEY = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
 
     /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
@@ -47,7 +49,8 @@ class ManualTest {
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
-        List<Path> pages = pages(ROOT, DOCS, DOCS.resolve("adr"), ROOT.resolve("bench"));
+        List<Path> pages = pages(ROOT, DOCS.resolve("adr"), ROOT.resolve("bench"));
+        pages.addAll(manual());
         try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
             pages.addAll(pages(examples.filter(Files::isDirectory).toArray(Path[]::new)));
         }
@@ -55,8 +58,7 @@ class ManualTest {
         for (Path page : pages) {
             for (MatchResult link : LINK.matcher(prose(page)).results().toList()) {
                 Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                if (!Files.exists(target)
-                        || !(link.group(2).isEmpty() || anchors(target).contains(link.group(2)))) {
+                if (!exists(target, link.group(2))) {
                     dead.add(page + " " + link.group());
                 }
             }
@@ -71,9 +73,9 @@ class ManualTest {
         Path index = DOCS.resolve("README.md");
 
         assertThat(prose(index))
-                .contains(pages(DOCS).stream()
+                .contains(manual().stream()
                         .filter(page -> !page.equals(index))
-                        .map(page -> "](" + page.getFileName() + ")")
+                        .map(page -> "](" + DOCS.relativize(page) + ")")
                         .toList());
     }
 
@@ -96,7 +98,7 @@ class ManualTest {
     void everyKeyOnAPageExists() throws IOException {
         Set<String> known = keys();
         Set<String> named = new TreeSet<>();
-        for (Path page : pages(DOCS)) {
+        for (Path page : manual()) {
             KEY.matcher(prose(page)).results().forEach(key -> named.add(key.group(1)));
         }
         named.removeIf(
@@ -108,37 +110,52 @@ class ManualTest {
                 .isEmpty();
     }
 
-    /** Installed nodes, alerts and boards of version 0.3 send their readers to these pages. */
+    /** Covers sources, messages, alerts, the chart and scripts. */
     @Test
-    void thePagesThatVersion03NamesStillExist() {
-        String pages = "api autoscaling configuration existing-cluster http kubernetes metrics nodes operations pekko"
-                + " simulation spring tutorial workers";
-
-        assertThat(pages.split(" ")).allMatch(page -> Files.exists(DOCS.resolve(page + ".md")));
-    }
-
-    @Test
-    void everyPageThatAMessageOrCommentNamesExists() throws IOException {
-        Set<String> named = new TreeSet<>();
-        for (Path folder : sourceFolders()) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|conf|yaml|json|js)"))
-                        .filter(each -> !each.toString().contains("node_modules") && Files.isRegularFile(each))
-                        .toList()) {
-                    NAMED_PAGE.matcher(Files.readString(file)).results().forEach(page -> named.add(page.group()));
-                }
+    void everyPageAndHeadingThatAFileNamesExists() throws IOException {
+        List<MatchResult> named = new ArrayList<>();
+        for (Path file : sources(ROOT)) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            NAMED_PAGE.matcher(text).results().forEach(named::add);
+        }
+        Set<String> dead = new TreeSet<>();
+        for (MatchResult name : named) {
+            if (!exists(ROOT.resolve(name.group(1)), name.group(2))) {
+                dead.add(name.group());
             }
         }
 
-        assertThat(named).hasSizeGreaterThan(10).allMatch(page -> Files.exists(ROOT.resolve(page)));
+        assertThat(named).hasSizeGreaterThan(50);
+        assertThat(dead).isEmpty();
     }
 
-    private static List<Path> sourceFolders() throws IOException {
-        try (Stream<Path> core = Files.list(ROOT);
-                Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
-            Stream<Path> modules = Stream.concat(core, integrations);
-            return Stream.concat(modules.map(module -> module.resolve("src/main")), Stream.of(ROOT.resolve("deploy")))
-                    .filter(Files::isDirectory)
+    private static boolean exists(Path file, String anchor) throws IOException {
+        return Files.exists(file) && (anchor.isEmpty() || anchors(file).contains(anchor));
+    }
+
+    private static List<Path> sources(Path folder) throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.toList()) {
+                String name = entry.getFileName().toString();
+                if (NO_SOURCE.matcher(name).matches() || Files.isSymbolicLink(entry)) {
+                    continue;
+                }
+                if (Files.isDirectory(entry)) {
+                    sources.addAll(sources(entry));
+                } else if (Files.isRegularFile(entry) && Files.size(entry) <= LARGEST_SOURCE_BYTES) {
+                    sources.add(entry);
+                }
+            }
+        }
+        return sources;
+    }
+
+    /** The pages in all folders of the manual, without the records of decisions. */
+    private static List<Path> manual() throws IOException {
+        try (Stream<Path> files = Files.walk(DOCS)) {
+            return files.filter(file -> file.toString().endsWith(".md"))
+                    .filter(file -> !file.startsWith(DOCS.resolve("adr")))
                     .toList();
         }
     }

@@ -5,23 +5,36 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A page of the manual, for tests that run its examples.
  *
- * @param name of its file in {@code docs}
+ * @param name of its file, in any folder of {@code docs}
  */
 public record ManualPage(String name) {
 
+    /** The page's Markdown. */
+    public String text() throws IOException {
+        Path root = Path.of("").toAbsolutePath();
+        while (!Files.exists(root.resolve("docs/README.md"))) {
+            root = requireNonNull(root.getParent(), "no manual");
+        }
+        try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
+            List<Path> pages = files.filter(file -> file.endsWith(name)).toList();
+            if (pages.size() != 1) {
+                throw new AssertionError("expected one page " + name + ", but found " + pages);
+            }
+            return Files.readString(pages.get(0));
+        }
+    }
+
     /** The first block in this language that begins with this text. */
     public String block(String language, String beginning) throws IOException {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("docs").resolve(name))) {
-            root = requireNonNull(root.getParent(), "no page " + name);
-        }
         return Pattern.compile("(?s)```" + language + "\n(" + Pattern.quote(beginning) + ".*?)```")
-                .matcher(Files.readString(root.resolve("docs").resolve(name)))
+                .matcher(text())
                 .results()
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(name + " has no " + language + " that begins with " + beginning))

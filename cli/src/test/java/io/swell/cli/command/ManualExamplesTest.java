@@ -232,9 +232,10 @@ class ManualExamplesTest {
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(Stream.of(ROOT.resolve("README.md")), pages.sorted())
                     .filter(page -> page.toString().endsWith(".md"))
+                    .filter(page -> !page.startsWith(ROOT.resolve("docs/adr")))
                     .toList();
         }
     }

@@ -73,9 +73,8 @@ class ManualCommandsIT {
     @ParameterizedTest
     @ValueSource(strings = {"http", "http-files", "http-model", "json", "http-access"})
     void eachCommandPrintsWhatItsPageShows(String page) throws Exception {
-        List<MatchResult> commands = COMMAND.matcher(Files.readString(Path.of("../../docs", page + ".md")))
-                .results()
-                .toList();
+        String text = new ManualPage(page + ".md").text();
+        List<MatchResult> commands = COMMAND.matcher(text).results().toList();
 
         assertThat(commands).isNotEmpty();
         for (MatchResult command : commands) {
