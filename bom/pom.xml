@@ -34,7 +34,7 @@
     <pekko-node.version>1.2.1</pekko-node.version>
     <pekko-node-http.version>1.3.0</pekko-node-http.version>
     <jackson.version>2.23.1</jackson.version>
-    <!-- Spring Boot 3.5 manages a Netty with a fault in its HTTP decoder (docs/security.md). swell-http also runs with 4.2. -->
+    <!-- Spring Boot 3.5 manages a Netty with a fault in its HTTP decoder (docs/operate/security.md). swell-http also runs with 4.2. -->
     <netty.version>4.1.142.Final</netty.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <scala.version>2.13.18</scala.version>

@@ -1,5 +1,5 @@
 # Alert rules for a Swell cluster, for rule_files in prometheus.yml. Each has its meaning (summary) and what to do about it
-# (description). docs/metrics.md describes the metrics.
+# (description). docs/reference/metrics.md describes the metrics.
 #
 # Nodes with the same labels cluster, namespace and job count as one Swell cluster; a label may be missing. No "for" is below 2m,
 # so that one failed scrape of one a minute alerts nobody. Test with: promtool test rules alerts-test.yaml
@@ -77,7 +77,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Jobs of {{ $labels.deployment }} were given up in the last hour; {{ $value }} are dead now.
-          description: Read their errors in the queue, remove the cause, and run them again; docs/workers.md links to the steps for each queue.
+          description: Read their errors in the queue, remove the cause, and run them again; docs/workers/workers.md links to the steps for each queue.
 
       - alert: SwellJobsStalled
         expr: swell_jobs_stalled == 1

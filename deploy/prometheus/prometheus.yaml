@@ -1,4 +1,4 @@
-# A configuration of Prometheus for a cluster of three nodes; see docs/metrics.md.
+# A configuration of Prometheus for a cluster of three nodes; see docs/reference/metrics.md.
 rule_files:
   - alerts.yaml
 

@@ -1,4 +1,4 @@
-# The example of docs/helm.md.
+# The example of docs/operate/helm.md.
 image: registry.example/swell:0.5.0-SNAPSHOT
 args: [node, --config, /etc/swell/application.conf]
 longestJobSeconds: 300

@@ -175,7 +175,7 @@ public final class NodeBuilder {
     }
 
     /**
-     * Registers the metrics of this process, which docs/metrics.md lists, in a registry of the program. They are removed when the
+     * Registers the metrics of this process, which docs/reference/metrics.md lists, in a registry of the program. They are removed when the
      * actor system ends.
      */
     public NodeBuilder metrics(MeterRegistry registry) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/api.md and the packages agree on what is API. {@code .ci/api} compares the same list with the releases. */
+/** docs/reference/api.md and the packages agree on what is API. {@code .ci/api} compares the same list with the releases. */
 class ApiListTest {
 
     private static final Path ROOT = Path.of("..");
@@ -34,7 +34,7 @@ class ApiListTest {
             }
         }
         assertThat(wrong)
-                .as("packages that must either have \"all\" in docs/api.md, or \"internal\" in their package-info")
+                .as("packages that must either have \"all\" in docs/reference/api.md, or \"internal\" in their package-info")
                 .isEmpty();
     }
 
@@ -56,7 +56,7 @@ class ApiListTest {
     /** The listed types by package. */
     private static Map<String, List<String>> api() throws IOException {
         Map<String, List<String>> api = new LinkedHashMap<>();
-        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("docs/api.md")));
+        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("docs/reference/api.md")));
         while (row.find()) {
             api.put(row.group(1), List.of(row.group(2).replace("`", "").split(", ")));
         }

@@ -87,8 +87,9 @@ class ManualTest {
         String generated = new String(generator.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(generator.waitFor()).as(generated).isZero();
-        assertThat(Files.readString(DOCS.resolve("configuration-keys.md")).equals(generated))
-                .as("docs/configuration-keys.md is current; .ci/keys writes it anew")
+        String page = Files.readString(DOCS.resolve("reference/configuration-keys.md"));
+        assertThat(page.equals(generated))
+                .as("docs/reference/configuration-keys.md is current; .ci/keys writes it anew")
                 .isTrue();
         assertThat(keys()).allMatch(key -> generated.contains(key.substring(key.lastIndexOf('.') + 1) + "`"));
     }

@@ -1,4 +1,4 @@
-/** The interface through which Swell starts and ends the nodes of a pool; see docs/providers.md. */
+/** The interface through which Swell starts and ends the nodes of a pool; see docs/pools/providers.md. */
 @NullMarked
 package io.swell.provider;
 

@@ -26,7 +26,7 @@ final class HandleLog {
 
     static void lostWithReplica(HandleId handle, ReplicaId replica, int requests) {
         LOG.warn(
-                "Replica ended while it had requests. They fail unless they are idempotent; see docs/retries.md. handle={} replica={} requests={}",
+                "Replica ended while it had requests. They fail unless they are idempotent; see docs/calls/retries.md. handle={} replica={} requests={}",
                 handle,
                 replica,
                 requests);
@@ -54,11 +54,11 @@ final class HandleLog {
     }
 
     static void unsendable(HandleId handle, String why) {
-        LOG.warn("Request cannot be sent; see docs/values.md. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn("Request cannot be sent; see docs/services/values.md. handle={} why={}", handle, LogText.oneLine(why));
     }
 
     static void unreadable(HandleId handle, String why) {
-        LOG.warn("Response cannot be read; see docs/values.md. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn("Response cannot be read; see docs/services/values.md. handle={} why={}", handle, LogText.oneLine(why));
     }
 
     static void stopped(HandleId handle, int unanswered) {

@@ -24,7 +24,7 @@ public final class RenamedCopy {
     private static final Set<String> LEFT_OUT = Set.of("target", "node_modules", ".git", "swell-state");
 
     /** Licences, reasons and measurements, which would be untrue with other names. */
-    private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/(adr/.*|pekko\\.md|performance\\.md)");
+    private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/(adr/.*|.*/(pekko|performance)\\.md)");
 
     /** Modules that the copy lacks: this one, and one that needs a command which Pekko 1.x does not have. */
     private static final List<String> NOT_PORTED = List.of("pekko", "integrations/sharding");

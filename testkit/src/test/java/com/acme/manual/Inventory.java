@@ -1,6 +1,6 @@
 package com.acme.manual;
 
-/** The service of docs/services.md and docs/testing.md. */
+/** The service of docs/services/services.md and docs/services/testing.md. */
 public interface Inventory {
 
     Stock stock(String item) throws UnknownItem;

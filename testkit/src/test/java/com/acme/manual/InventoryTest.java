@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.testkit.SwellTestKit;
 import org.junit.jupiter.api.Test;
 
-/** Quoted in docs/testing.md. */
+/** Quoted in docs/services/testing.md. */
 class InventoryTest {
 
     @Test

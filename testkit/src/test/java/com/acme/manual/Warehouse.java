@@ -3,7 +3,7 @@ package com.acme.manual;
 import io.swell.Swell;
 import java.util.Map;
 
-/** The program of docs/services.md. */
+/** The program of docs/services/services.md. */
 public class Warehouse implements Inventory {
 
     private final Map<String, Integer> shelves = Map.of("tea", 12, "rice", 40);

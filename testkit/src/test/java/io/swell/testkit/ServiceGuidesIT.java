@@ -82,7 +82,7 @@ class ServiceGuidesIT {
 
     private static List<String> blocks(String page, String language) throws IOException {
         return Pattern.compile("(?ms)^```(\\w*)\n(.*?)\n```$")
-                .matcher(Files.readString(Path.of("../docs", page + ".md")))
+                .matcher(Files.readString(Path.of("../docs/services", page + ".md")))
                 .results()
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))

@@ -57,7 +57,7 @@ import picocli.CommandLine.Option;
             "or an access log of nginx, Apache, Envoy, AWS ALB, HAProxy, Caddy or Traefik,",
             "or load that nodes recorded (swell node --record FILE): name the files of all of them.",
             "Exports of spreadsheets, logs and monitoring work as they are, also through gzip and pipes.",
-            "What is not modelled: docs/simulation.md."
+            "What is not modelled: docs/scaling/simulation.md."
         })
 final class SimulateCommand extends Subcommand {
 

@@ -28,7 +28,7 @@ class ManualExamplesTest {
     private static final Path ROOT = Path.of("..");
 
     /** {@code ReadmeTest} and {@code .ci/tutorial} compile and run the programs on these pages. */
-    private static final Set<String> RUN_FROM_THE_PAGE = Set.of("../README.md", "../docs/tutorial.md");
+    private static final Set<String> RUN_FROM_THE_PAGE = Set.of("../README.md", "../docs/start/tutorial.md");
 
     /** The languages whose blocks are quotations. Each is also the ending of the files that are quoted. */
     private static final Set<String> QUOTED = Set.of("java", "kt", "xml", "yaml", "py", "js");

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tables of docs/policies.md show what each policy decides. */
+/** The tables of docs/scaling/policies.md show what each policy decides. */
 class DocumentedTimelineTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "policies.md");
+    private static final Path PAGE = Path.of("..", "docs", "scaling", "policies.md");
 
     @Test
     void ongoingRequestsDecidesAtEachLine() throws IOException {

@@ -1,5 +1,5 @@
 /**
- * Internal. The metrics of a process, through Micrometer; docs/metrics.md lists them. Read {@link
+ * Internal. The metrics of a process, through Micrometer; docs/reference/metrics.md lists them. Read {@link
  * io.swell.node.metrics.NodeMetrics} first.
  */
 @NullMarked

@@ -34,7 +34,7 @@ public final class ServerProvider implements HttpEndpoint.Provider {
         if (decoder != null && smugglesRequests(decoder.artifactVersion())) {
             Server.LOG.warn(
                     "Netty {} has a published fault in its HTTP decoder (CVE-2026-89044). Import io.swell:swell-bom, or set Spring Boot's"
-                            + " netty.version to at least 4.1.138.Final or 4.2.18.Final; see docs/security.md.",
+                            + " netty.version to at least 4.1.138.Final or 4.2.18.Final; see docs/operate/security.md.",
                     decoder.artifactVersion());
         }
         return Server.start(settings, node);

@@ -1,5 +1,5 @@
 /**
- * Internal. HTTP for callers; docs/http.md describes it. {@code Server} listens, a {@code Connection} takes one request after the
+ * Internal. HTTP for callers; docs/calls/http.md describes it. {@code Server} listens, a {@code Connection} takes one request after the
  * other and keeps the time limits, and an {@code Exchange} routes one request. An {@code IncomingCall} turns its body into a call,
  * and a {@code Responder} or a {@code StreamResponse} turns the reply into the response.
  *

@@ -3,7 +3,7 @@ package com.acme.manual;
 import io.swell.replica.RequestContext;
 import jakarta.validation.constraints.Email;
 
-/** The service of docs/json.md and docs/http-access.md. */
+/** The service of docs/calls/json.md and docs/calls/http-access.md. */
 public interface Accounts {
 
     public static class Account {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/** The program of docs/http-files.md. */
+/** The program of docs/calls/http-files.md. */
 @SuppressWarnings("PrivateConstructorForUtilityClass")
 public class Cropper {
 

@@ -4,7 +4,7 @@ import io.swell.Swell;
 import io.swell.service.Expected;
 import java.util.stream.Stream;
 
-/** The program of docs/http.md. */
+/** The program of docs/calls/http.md. */
 @SuppressWarnings({"serial", "PrivateConstructorForUtilityClass"})
 public class Store {
 

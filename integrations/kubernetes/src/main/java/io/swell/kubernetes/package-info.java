@@ -1,4 +1,4 @@
-/** Internal. The node provider {@code kubernetes}, and the discovery of pods. See docs/kubernetes.md. */
+/** Internal. The node provider {@code kubernetes}, and the discovery of pods. See docs/operate/kubernetes.md. */
 @NullMarked
 package io.swell.kubernetes;
 

@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.swell.Swell;
 import io.swell.worker.QueueWorker;
 
-/** The program of docs/postgres.md. */
+/** The program of docs/workers/postgres.md. */
 public class ImageWorker {
 
     public static void main(String[] args) {

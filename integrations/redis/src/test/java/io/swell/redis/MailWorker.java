@@ -5,7 +5,7 @@ import io.swell.worker.QueueWorker;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.resps.StreamEntry;
 
-/** The program of docs/redis.md. */
+/** The program of docs/workers/redis.md. */
 public class MailWorker {
 
     public static void main(String[] args) {

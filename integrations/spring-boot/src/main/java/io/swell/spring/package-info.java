@@ -1,4 +1,4 @@
-/** Swell in a Spring Boot application: beans as deployments, and injected clients. See docs/spring.md. */
+/** Swell in a Spring Boot application: beans as deployments, and injected clients. See docs/integrate/spring.md. */
 @NullMarked
 package io.swell.spring;
 

@@ -115,7 +115,7 @@ abstract class LibraryChecks {
     }
 
     private static void assertRow(String row) throws IOException {
-        assertThat(Files.readAllLines(Path.of("../../docs/spring.md")).stream()
+        assertThat(Files.readAllLines(Path.of("../../docs/integrate/spring.md")).stream()
                         .filter(line -> line.startsWith("| " + row + " |")))
                 .as(row)
                 .hasSize(1);

@@ -28,7 +28,7 @@ class PublicApiTest {
 
     @Test
     void usesOnlyTypesThatTheApiLists() throws IOException {
-        String api = Files.readString(Path.of("../../docs/api.md"));
+        String api = Files.readString(Path.of("../../docs/reference/api.md"));
 
         assertThat(starter.stream()
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())

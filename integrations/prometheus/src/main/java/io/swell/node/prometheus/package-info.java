@@ -1,4 +1,4 @@
-/** Internal. Metrics for Prometheus. Names and meanings are in docs/metrics.md. */
+/** Internal. Metrics for Prometheus. Names and meanings are in docs/reference/metrics.md. */
 @NullMarked
 package io.swell.node.prometheus;
 

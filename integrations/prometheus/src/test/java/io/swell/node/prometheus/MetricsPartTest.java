@@ -158,7 +158,7 @@ class MetricsPartTest {
     void theDocumentationListsExactlyTheServedMetrics() throws IOException {
         Map<String, String> documented = new TreeMap<>();
         Matcher row = Pattern.compile("(?m)^\\| `(swell_\\w+)` \\| (\\w+) \\| ([\\w, ]*?) ?\\|")
-                .matcher(Files.readString(ROOT.resolve("docs/metrics.md")));
+                .matcher(Files.readString(ROOT.resolve("docs/reference/metrics.md")));
         while (row.find()) {
             documented.put(row.group(1), row.group(2) + " " + row.group(3));
         }

@@ -37,7 +37,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the features of Spring that a bean uses and that behave differently in a deployment, each as a sentence with the cure.
- * docs/spring.md has a row for each. Optional libraries are recognized by name.
+ * docs/integrate/spring.md has a row for each. Optional libraries are recognized by name.
  */
 final class BeanDifferences {
 

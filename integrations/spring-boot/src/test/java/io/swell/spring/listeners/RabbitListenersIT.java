@@ -61,7 +61,7 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
             node.context.getBean(RabbitTemplate.class).convertAndSend("invoices", "invoice-17");
             await().untilAsserted(() -> assertThat(log).contains("sent invoice-17"));
             assertThat(log)
-                    .containsOnlyOnce(Files.readAllLines(Path.of("../../docs/spring-listeners.md")).stream()
+                    .containsOnlyOnce(Files.readAllLines(Path.of("../../docs/workers/spring-listeners.md")).stream()
                             .filter(line -> line.startsWith("Invoices.send is"))
                             .findFirst()
                             .orElseThrow());
