@@ -19,7 +19,7 @@ public final class MergedJar {
                 ? Optional.empty()
                 : Optional.of(
                         "the class path lacks the reference.conf of Swell or Akka: a merged jar must append all files of that name."
-                                + " Add an AppendingTransformer to Maven's shade plugin, or append(\"reference.conf\") to Gradle's shadowJar; see docs/start/one-jar.md");
+                                + " Add an AppendingTransformer to Maven's shade plugin, or append(\"reference.conf\") to Gradle's shadowJar; see docs/start/project.md#build-one-jar");
     }
 
     static void requireDefaults() {

@@ -58,7 +58,8 @@ final class HandleLog {
     }
 
     static void unreadable(HandleId handle, String why) {
-        LOG.warn("Response cannot be read; see docs/services/values.md. handle={} why={}", handle, LogText.oneLine(why));
+        LOG.warn(
+                "Response cannot be read; see docs/services/values.md. handle={} why={}", handle, LogText.oneLine(why));
     }
 
     static void stopped(HandleId handle, int unanswered) {

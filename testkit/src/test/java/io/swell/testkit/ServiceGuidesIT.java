@@ -91,8 +91,12 @@ class ServiceGuidesIT {
 
     /** The first configuration on the page. */
     private static Config configOf(String page) throws IOException {
+        return configOf(page, 0);
+    }
+
+    private static Config configOf(String page, int index) throws IOException {
         return IN_A_TEST.withFallback(
-                ConfigFactory.parseString(blocks(page, "hocon").get(0)));
+                ConfigFactory.parseString(blocks(page, "hocon").get(index)));
     }
 
     private void assertOutputIsOn(String page) throws IOException {
@@ -171,21 +175,21 @@ class ServiceGuidesIT {
 
     @Test
     void aTypeOfALibraryIsRefusedAtTheStart() throws IOException {
-        Config config = configOf("value-modules");
+        Config config = configOf("values", 1);
 
         assertThatThrownBy(() -> SwellTestKit.start(
                         config, node -> node.service("directory", Directory.class, replica -> X500Principal::new)))
                 .satisfies(refusal -> printed.add(
                         String.valueOf(refusal.getMessage()).replace(getClass().getName() + "$", "")));
 
-        assertOutputIsOn("value-modules");
+        assertOutputIsOn("values");
     }
 
     @Test
     @SuppressWarnings({"unchecked", "rawtypes"})
     void valueModules() throws IOException {
         Config config =
-                ConfigFactory.parseString("swell.deployments.payments {}").withFallback(configOf("value-modules"));
+                ConfigFactory.parseString("swell.deployments.payments {}").withFallback(configOf("values", 1));
         ValueModule principals =
                 types -> types.convert(X500Principal.class, String.class, X500Principal::getName, X500Principal::new);
         ValueModule pages = types -> types.convert(
@@ -196,7 +200,7 @@ class ServiceGuidesIT {
                 .service("directory", Directory.class, replica -> host -> new X500Principal("CN=" + host)))) {
             System.out.println(kit.client("directory", Directory.class).owner("shop.example"));
         }
-        assertOutputIsOn("value-modules");
+        assertOutputIsOn("values");
 
         try (SwellTestKit kit = SwellTestKit.start(config, node -> node.values(pages)
                 .values(refunds)
@@ -217,7 +221,7 @@ class ServiceGuidesIT {
 
     @Test
     void localCalls() throws IOException {
-        Config config = configOf("local-calls");
+        Config config = configOf("values", 2);
 
         try (Swell swell = Swell.node(config)
                 .service("notes", Notes.class, replica -> note -> note.id = 7)
@@ -226,8 +230,11 @@ class ServiceGuidesIT {
             swell.client("notes", Notes.class).save(note);
             System.out.println(note.id);
 
-            assertOutputIsOn("local-calls");
-            String logged = blocks("local-calls", "").get(1);
+            assertOutputIsOn("values");
+            String logged = blocks("values", "").stream()
+                    .filter(block -> block.startsWith("A call works only"))
+                    .findFirst()
+                    .orElseThrow();
             String finding = logged.substring(logged.indexOf(':'), logged.indexOf(". deployment="));
             await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(swell.status(Duration.ofMinutes(1))
                             .toCompletableFuture()

@@ -183,7 +183,7 @@ public final class ManagementEndpoint {
                 throw new BadInput(
                         List.of(
                                 "META-INF/services lacks " + own + ": a merged jar must append those files. Add a"
-                                        + " ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar; see docs/start/one-jar.md"));
+                                        + " ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar; see docs/start/project.md#build-one-jar"));
             }
         }
     }

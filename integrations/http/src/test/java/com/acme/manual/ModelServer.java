@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.imageio.ImageIO;
 
-/** The program of docs/calls/http-model.md. */
+/** The program of docs/calls/http-files.md#serve-a-model-in-batches. */
 @SuppressWarnings({"serial", "PrivateConstructorForUtilityClass"})
 public class ModelServer {
 

@@ -53,9 +53,11 @@ class ManualCommandsIT {
                 swell.deployments { accounts.http = true, shop.http = true }
                 """
                         .formatted(tokens);
-        for (String page : List.of("http.md", "http-files.md", "http-model.md")) {
+        for (String page : List.of("http.md", "http-files.md")) {
             config += new ManualPage(page).block("hocon", "");
         }
+        String ofModel = "swell.http.enabled = true\n\nswell.deployments.classifier";
+        config += new ManualPage("http-files.md").block("hocon", ofModel);
         swell = Swell.node(TestNode.config(config))
                 .service("orders", Store.Orders.class, replica -> new Store.TwoOrders())
                 .service("images", Cropper.Images.class, replica -> Cropper::crop)
@@ -71,7 +73,7 @@ class ManualCommandsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"http", "http-files", "http-model", "json", "http-access"})
+    @ValueSource(strings = {"http", "http-files", "json", "http-access"})
     void eachCommandPrintsWhatItsPageShows(String page) throws Exception {
         String text = new ManualPage(page + ".md").text();
         List<MatchResult> commands = COMMAND.matcher(text).results().toList();
