@@ -34,7 +34,8 @@ class ApiListTest {
             }
         }
         assertThat(wrong)
-                .as("packages that must either have \"all\" in docs/reference/api.md, or \"internal\" in their package-info")
+                .as(
+                        "packages that must either have \"all\" in docs/reference/api.md, or \"internal\" in their package-info")
                 .isEmpty();
     }
 

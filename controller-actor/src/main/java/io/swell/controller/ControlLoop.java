@@ -116,7 +116,7 @@ public final class ControlLoop {
             return; // The order is repeated after the host's next report.
         }
         log.debug(
-                "Sent a command to a replica host. order={} replica={} host={}",
+                "Sent a command to a node. order={} replica={} host={}",
                 operation.getClass().getSimpleName(),
                 operation.replica(),
                 operation.host());

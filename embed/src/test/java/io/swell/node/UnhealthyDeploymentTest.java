@@ -120,7 +120,7 @@ class UnhealthyDeploymentTest {
         assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS))
                 .cause()
                 .hasMessageContaining(
-                        "1 replica fits on no host: each needs seat 1, and no host has more than seat 0 free");
+                        "1 replica fits on no node: each needs seat 1, and no node has more than seat 0 free");
     }
 
     private DeploymentStatus status(String deployment) throws Exception {

@@ -62,11 +62,11 @@ class HandleDeadlineTest {
 
     @Test
     void aCallerLearnsWhyNoReplicaRuns() {
-        bench.route(handle, Availability.DEPLOYED, "1 replica fits on no host: each needs gpu 1", 1, -1);
+        bench.route(handle, Availability.DEPLOYED, "1 replica fits on no node: each needs gpu 1", 1, -1);
         bench.call(handle, 1, SECOND);
         bench.settle(handle);
         bench.advance(SECOND, handle);
-        bench.caller.expectMessage(new Expired(ECHO, SECOND, false, "1 replica fits on no host: each needs gpu 1"));
+        bench.caller.expectMessage(new Expired(ECHO, SECOND, false, "1 replica fits on no node: each needs gpu 1"));
     }
 
     /** A timeout before the first routes. */

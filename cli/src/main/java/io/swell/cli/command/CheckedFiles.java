@@ -153,8 +153,8 @@ final class CheckedFiles {
             double offered = host.getOrDefault(name, 0.0);
             if (needed > offered) {
                 err.println("note: " + keyOf(deployment) + "resources." + name + " is " + CheckCommand.number(needed)
-                        + ", but a host of this configuration has " + CheckCommand.number(offered)
-                        + ": replicas start only on hosts that have enough");
+                        + ", but a node of this configuration has " + CheckCommand.number(offered)
+                        + ": replicas start only on nodes that have enough");
             }
         });
     }

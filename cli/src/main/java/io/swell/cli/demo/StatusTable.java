@@ -55,7 +55,7 @@ final class StatusTable {
         if (status.health() != Availability.DEPLOYED) {
             return status.health() + ": " + status.detail();
         }
-        return status.pending() > 0 ? status.pending() + " fit on no host; " + status.reason() : status.reason();
+        return status.pending() > 0 ? status.pending() + " fit on no node; " + status.reason() : status.reason();
     }
 
     private static String machine(String address) {

@@ -129,7 +129,7 @@ public final class ReplayText {
                 ">first call waits",
                 ">late now",
                 ">late then",
-                "promise then");
+                "goal then");
         for (IdleAdvice.Sleeper each : pool.deployments()) {
             table.row(
                     each.deployment(),
@@ -139,7 +139,7 @@ public final class ReplayText {
                     each.coldStart() == null ? "its start" : Figures.seconds(each.coldStart()),
                     Figures.percent(each.late()),
                     Figures.percent(each.lateAtZero()),
-                    each.keepsPromise() ? "kept" : "BROKEN");
+                    each.keepsPromise() ? "met" : "MISSED");
         }
         double freed = pool.deployments().stream()
                 .mapToDouble(IdleAdvice.Sleeper::freedNodes)

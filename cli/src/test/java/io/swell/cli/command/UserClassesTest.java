@@ -113,8 +113,8 @@ class UserClassesTest {
         assertThat(swell("", "check", config)).isEqualTo(ExitCode.OK);
 
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .isEqualTo("note: swell.deployments.paint.resources.gpu is 1, but a host of this configuration has 0:"
-                        + " replicas start only on hosts that have enough\n");
+                .isEqualTo("note: swell.deployments.paint.resources.gpu is 1, but a node of this configuration has 0:"
+                        + " replicas start only on nodes that have enough\n");
     }
 
     @Test

@@ -100,7 +100,7 @@ class DemoDisplayTest {
                 .with("policy", "ongoing-requests")
                 .with("reason", "holds 3")
                 .build();
-        assertThat(StatusTable.reason(pending)).isEqualTo("2 fit on no host; holds 3");
+        assertThat(StatusTable.reason(pending)).isEqualTo("2 fit on no node; holds 3");
     }
 
     @Test

@@ -42,7 +42,7 @@ class RunningClusterTest {
         String status =
                 """
         {"deployments": [{"name": "ocr", "health": "unhealthy", "reason": "holds 1",
-          "detail": "crashes nodes: 2 nodes were lost while it started (exit code 134); 1 replica fits on no host"}]}
+          "detail": "crashes nodes: 2 nodes were lost while it started (exit code 134); 1 replica fits on no node"}]}
         """;
 
         assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))

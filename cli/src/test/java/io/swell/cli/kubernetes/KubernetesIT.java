@@ -92,7 +92,7 @@ class KubernetesIT {
         int before = node.output().position();
         startControllers(5);
 
-        node.output().awaitFrom(before, "a new controller", LONG, line -> line.contains("Host has a new controller"));
+        node.output().awaitFrom(before, "a new controller", LONG, line -> line.contains("Node has a new controller"));
         awaitThat(() -> assertThat(nodesWanted(5, 6, 7)).hasSize(1));
         assertThat(callSample(NETWORK + 1).statusCode()).isEqualTo(200);
         assertThat(node.output().all()).noneMatch(line -> line.contains("Replica stopped"));

@@ -67,7 +67,7 @@ class OperatorTextTest {
     private static final DeploymentView LARGE = deployment(
             "large",
             "degraded",
-            "2 replicas fit on no host: no host takes replicas now",
+            "2 replicas fit on no node: no node takes replicas now",
             2,
             new Order(Order.SCALED, 2, null));
 
@@ -131,7 +131,7 @@ class OperatorTextTest {
                         echo        healthy         12       4      4.0       4        3         1         2        0  ongoing-requests  paused until 2026-12-01 15:30:00  applied, version 3
                         large       degraded         0       0        -       2        0         0         0        2  adaptive          2                                 file
                         broken is unhealthy: no such class
-                        large is degraded: 2 replicas fit on no host: no host takes replicas now
+                        large is degraded: 2 replicas fit on no node: no node takes replicas now
                         10.0.0.2:25520 declares other deployments than the controller's node; its log names the keys
                         """);
         assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(), List.of())))
@@ -245,7 +245,7 @@ class OperatorTextTest {
         DeploymentView orders = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")
                 .with("health", "degraded")
-                .with("detail", "8 replicas fit on no host")
+                .with("detail", "8 replicas fit on no node")
                 .with("observed", new Observed(2, 0, 0, 8))
                 .with(
                         "performance",

@@ -30,8 +30,8 @@ class AdviseOnIdleTest {
     void namesTheIdleDeploymentsThatTogetherFreeANodeAndWhatTheirCallersWait() throws IOException {
         assertThat(advise(FILE).output())
                 .containsPattern("would free up to 0.[67][0-9] nodes of the pool general")
-                .containsPattern("\nunused +0 +100 % +0.38 +3 s +0.00 % +0.00 % +kept")
-                .containsPattern("\nrare +4 +[89][0-9] % +0.[23][0-9] +3 s +0.00 % +75.00 % +BROKEN")
+                .containsPattern("\nunused +0 +100 % +0.38 +3 s +0.00 % +0.00 % +met")
+                .containsPattern("\nrare +4 +[89][0-9] % +0.[23][0-9] +3 s +0.00 % +75.00 % +MISSED")
                 .contains("waits about 60 s more", "swell.deployments.rare.autoscaling.min-replicas = 0")
                 .doesNotContain("busy");
     }

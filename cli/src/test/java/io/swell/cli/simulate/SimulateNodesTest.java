@@ -133,10 +133,10 @@ class SimulateNodesTest {
                 .output();
 
         assertThat(output)
-                .containsPattern("\napi +400 +0.00 % +kept")
-                .containsPattern("\nweb +2,800 +[0-9.]+ % +BROKEN")
-                .containsPattern("\n\\(all\\) +3,200 +[0-9.]+ % +BROKEN")
-                .contains("Swell breaks the promise; a fixed fleet of 2 nodes keeps it.");
+                .containsPattern("\napi +400 +0.00 % +met")
+                .containsPattern("\nweb +2,800 +[0-9.]+ % +MISSED")
+                .containsPattern("\n\\(all\\) +3,200 +[0-9.]+ % +MISSED")
+                .contains("Swell misses the goal; a fixed fleet of 2 nodes meets it.");
     }
 
     @Test

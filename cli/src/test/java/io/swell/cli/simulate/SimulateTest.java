@@ -70,7 +70,7 @@ class SimulateTest {
                         + "\"reversals\":0,\"peakReplicas\":192,\"events\":[[40.0,1,192]]}");
         assertThat(table.lines().map(line -> line.replace(folder.toString(), "FOLDER")))
                 .containsExactly(
-                        "FOLDER/t.csv: 6,000 requests in 300 s; one request a line; 5 slots, cold start 10 s, SLO 500 ms, 1 warm, 1..300 replicas, seed 1",
+                        "FOLDER/t.csv: 6,000 requests in 300 s; one request a line; 5 slots, cold start 10 s, goal 500 ms, 1 warm, 1..300 replicas, seed 1",
                         "",
                         "policy        late  wait p50     p99  longest  replica-seconds  of first  changes  reversals  most",
                         "ray-serve  16.42 %       0 s  35.3 s   37.5 s           50,142      1.00        1          0   192",
@@ -112,7 +112,7 @@ class SimulateTest {
         slo = "";
         config = "summarizer { autoscaling { slo.wait = 250ms } }";
         simulate();
-        assertThat(table).contains("SLO 250 ms");
+        assertThat(table).contains("goal 250 ms");
 
         config = "summarizer { }";
         assertThat(run().refusal()).isEqualTo("--slo is missing and must be given where autoscaling.slo.wait is not");

@@ -113,7 +113,7 @@ final class DeploymentReconciler {
             retire(
                     deployment,
                     deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
-                    "its host leaves",
+                    "its node leaves",
                     now);
             deployment
                     .hang()
@@ -226,7 +226,7 @@ final class DeploymentReconciler {
         retire(
                 deployment,
                 RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
-                "it was replaced on another host",
+                "it was replaced on another node",
                 now);
         retire(
                 deployment,

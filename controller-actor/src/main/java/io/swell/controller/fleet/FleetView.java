@@ -123,9 +123,9 @@ public record FleetView(
         return deployment.forgone() == 0
                 ? ""
                 : deployment.forgone() == 1
-                        ? "1 replica fit on no host and was not started; the load no longer needs it"
+                        ? "1 replica fit on no node and was not started; the load no longer needs it"
                         : deployment.forgone()
-                                + " replicas fit on no host and were not started; the load no longer needs them";
+                                + " replicas fit on no node and were not started; the load no longer needs them";
     }
 
     /** Joins the sentences that are not empty. */
@@ -202,13 +202,13 @@ public record FleetView(
 
     private static String pending(DeploymentState deployment) {
         if (deployment.pending() > 0) {
-            return "%d %s on no host: %s"
+            return "%d %s on no node: %s"
                     .formatted(
                             deployment.pending(),
                             deployment.pending() == 1 ? "replica fits" : "replicas fit",
                             deployment.shortage());
         }
-        return deployment.misfit().isEmpty() ? "" : "fits on no host: " + deployment.misfit();
+        return deployment.misfit().isEmpty() ? "" : "fits on no node: " + deployment.misfit();
     }
 
     private static String limit(DeploymentState deployment) {

@@ -129,7 +129,7 @@ final class HostChoice {
             full.put(Size.of(deployment), shortage);
             return shortage;
         }
-        return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " hosts: "
+        return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " nodes: "
                 + unable.values().iterator().next();
     }
 

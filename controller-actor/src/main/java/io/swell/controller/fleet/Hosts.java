@@ -223,7 +223,7 @@ final class Hosts {
         return new TreeMap<>(need.amounts())
                 .entrySet().stream()
                         .filter(amount -> amount.getValue() > largest.getOrDefault(amount.getKey(), 0.0))
-                        .map(amount -> "each needs %s, the largest of %d hosts has %s"
+                        .map(amount -> "each needs %s, the largest of %d nodes has %s"
                                 .formatted(
                                         Placement.words(Map.of(amount.getKey(), amount.getValue())),
                                         hosts.size(),

@@ -156,7 +156,7 @@ final class Observations {
 
     private void vanish(DeploymentState deployment, Replica replica, long now) {
         ReplicaPhase phase = replica.isStarting() ? ReplicaPhase.START_FAILED : ReplicaPhase.CRASHED;
-        judge(deployment, replica, replica.life(), phase, "its host no longer has it", now);
+        judge(deployment, replica, replica.life(), phase, "its node no longer has it", now);
         deployment.forget(replica);
         attention.touch(deployment.id());
     }

@@ -95,23 +95,23 @@ final class Placement {
     /** Why no host fits, in words. */
     String shortage() {
         if (candidates.isEmpty()) {
-            return "no host takes replicas now";
+            return "no node takes replicas now";
         }
         if (candidates.stream().noneMatch(isAllowed)) {
-            return "all hosts are kept for other deployments";
+            return "all nodes are kept for other deployments";
         }
         if (candidates.stream().filter(isAllowed).allMatch(Host::isFull)) {
-            return "the heap of every host is full";
+            return "the heap of every node is full";
         }
         Map<String, Double> wanted = new TreeMap<>(need.amounts());
         Map<String, Double> missing = new TreeMap<>(wanted);
         missing.entrySet().removeIf(amount -> mostFree(amount.getKey()) >= amount.getValue());
         if (missing.isEmpty()) {
-            return "no host has %s free together".formatted(words(wanted));
+            return "no node has %s free together".formatted(words(wanted));
         }
         Map<String, Double> free = new TreeMap<>();
         missing.keySet().forEach(name -> free.put(name, Math.max(0, mostFree(name))));
-        return "each needs %s, and no host has more than %s free".formatted(words(missing), words(free));
+        return "each needs %s, and no node has more than %s free".formatted(words(missing), words(free));
     }
 
     private double mostFree(String name) {

@@ -94,7 +94,7 @@ sealed interface ReplicaLife {
             return switch (observed.phase()) {
                 case STARTING, RUNNING -> this;
                 case DRAINING ->
-                    toDraining(now, drainDeadlineMicros, "its host drains it").shown();
+                    toDraining(now, drainDeadlineMicros, "its node drains it").shown();
                 case DRAINED, START_FAILED, CRASHED -> toStopped(now, endOf(observed));
             };
         }

@@ -171,7 +171,7 @@ final class FailureTest {
         scene.report(scene.host("a"));
 
         assertThat(scene.running()).isZero();
-        assertThat(scene.view().detail()).contains("its host no longer has it");
+        assertThat(scene.view().detail()).contains("its node no longer has it");
     }
 
     // The failed starts were for replicas that the lower target does not need.

@@ -33,7 +33,7 @@ class NodesWantedTest {
         assertThat(scene.running()).as("those that run have their delay").isEqualTo(4);
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.HEALTHY);
         assertThat(scene.view().detail())
-                .isEqualTo("6 replicas fit on no host and were not started; the load no longer needs them");
+                .isEqualTo("6 replicas fit on no node and were not started; the load no longer needs them");
 
         need(scene, 7);
         assertThat(scene.view().pending()).isEqualTo(3);

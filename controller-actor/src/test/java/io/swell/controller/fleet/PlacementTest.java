@@ -73,7 +73,7 @@ final class PlacementTest {
         hosts.add(leaving);
 
         assertThat(choices(cpu(1), 1)).containsExactly("nowhere");
-        assertThat(placement(cpu(1)).shortage()).isEqualTo("no host takes replicas now");
+        assertThat(placement(cpu(1)).shortage()).isEqualTo("no node takes replicas now");
     }
 
     // 0.1 + 0.1 + … ten times is 0.9999999999999999 in binary, and 0.3 - 0.1 is below 0.2.
@@ -103,7 +103,7 @@ final class PlacementTest {
         assertThat(choices(new ResourceAmounts(Map.of("gpu", 1.0)), 1)).containsExactly("nowhere");
         assertThat(placement(new ResourceAmounts(Map.of("gpu", 1.0, "cpu", 1.0)))
                         .shortage())
-                .isEqualTo("each needs gpu 1, and no host has more than gpu 0 free");
+                .isEqualTo("each needs gpu 1, and no node has more than gpu 0 free");
     }
 
     @Test
@@ -113,7 +113,7 @@ final class PlacementTest {
         ResourceAmounts need = new ResourceAmounts(Map.of("cpu", 2.5, "memory", 2.0));
 
         assertThat(choices(need, 1)).containsExactly("nowhere");
-        assertThat(placement(need).shortage()).isEqualTo("no host has cpu 2.5, memory 2 free together");
+        assertThat(placement(need).shortage()).isEqualTo("no node has cpu 2.5, memory 2 free together");
     }
 
     private Host host(String name, ResourceAmounts resources) {

@@ -246,7 +246,7 @@ final class ReplicaFleetTest {
         assertThat(scene.view().running()).isEqualTo(8);
         assertThat(scene.view().pending()).isEqualTo(2);
         assertThat(scene.view().detail())
-                .isEqualTo("2 replicas fit on no host: each needs cpu 1, and no host has more than cpu 0 free");
+                .isEqualTo("2 replicas fit on no node: each needs cpu 1, and no node has more than cpu 0 free");
 
         scene.report(scene.addHost("c", cpu(1)));
         scene.settleAndProgress();

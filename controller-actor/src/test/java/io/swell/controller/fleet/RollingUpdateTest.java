@@ -216,7 +216,7 @@ final class RollingUpdateTest {
 
         assertThat(versions()).hasSize(2).containsOnly("v1");
         assertThat(scene.view().detail())
-                .contains("1 replica fits on no host: each needs cpu 5, and no host has more than cpu");
+                .contains("1 replica fits on no node: each needs cpu 5, and no node has more than cpu");
     }
 
     @Test

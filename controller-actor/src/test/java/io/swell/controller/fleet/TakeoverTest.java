@@ -197,7 +197,7 @@ final class TakeoverTest {
         empty.plan();
 
         assertThat(empty.view().pending()).isEqualTo(1);
-        assertThat(empty.view().detail()).isEqualTo("1 replica fits on no host: no host takes replicas now");
+        assertThat(empty.view().detail()).isEqualTo("1 replica fits on no node: no node takes replicas now");
     }
 
     private void takeOverFrom(int running) {

@@ -35,7 +35,7 @@ class TrialTest {
 
         assertThat(count("v2", "a") + count("v2", "b")).isZero();
         assertThat(count("v2", "c") + count("v2", "d")).isEqualTo(8);
-        assertThat(scene.view().detail()).contains("not on 2 of 4 hosts: " + MISSING);
+        assertThat(scene.view().detail()).contains("not on 2 of 4 nodes: " + MISSING);
     }
 
     @Test
@@ -62,7 +62,7 @@ class TrialTest {
         scene.fleet.tryOut(ID, version("v2"), 1);
         scene.settleAndProgress();
 
-        assertThat(scene.fleet.trialShortage(ID)).isEqualTo("each needs cpu 1, and no host has more than cpu 0 free");
+        assertThat(scene.fleet.trialShortage(ID)).isEqualTo("each needs cpu 1, and no node has more than cpu 0 free");
 
         scene.deploy("v1", 15);
         scene.settleAndProgress();

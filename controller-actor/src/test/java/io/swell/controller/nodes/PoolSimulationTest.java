@@ -81,7 +81,7 @@ class PoolSimulationTest {
 
         cluster.scale("api", 4 * MAX_NODES + 1).run(5);
         assertThat(cluster.fleet.of(api).health()).as("beyond max-nodes").isEqualTo(DeploymentHealth.DEGRADED);
-        assertThat(cluster.fleet.of(api).detail()).contains("fit on no host");
+        assertThat(cluster.fleet.of(api).detail()).contains("fit on no node");
     }
 
     @Test

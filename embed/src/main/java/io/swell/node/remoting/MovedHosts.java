@@ -82,7 +82,7 @@ public final class MovedHosts {
                         move.to());
             } catch (ReflectiveOperationException | RuntimeException e) {
                 LOG.warn(
-                        "A node's name has another address, but this version of Akka keeps its connections to the old one. The node cannot join until Linux gives them up; net.ipv4.tcp_retries2 = 6 on all hosts makes that 25 s instead of 15 minutes. node={} from={} to={} why={}",
+                        "A node's name has another address, but this version of Akka keeps its connections to the old one. The node cannot join until Linux gives them up; net.ipv4.tcp_retries2 = 6 on all machines makes that 25 s instead of 15 minutes. node={} from={} to={} why={}",
                         move.node(),
                         move.from(),
                         move.to(),

@@ -95,7 +95,7 @@ class TextServiceIT {
         // A rolling replacement: the next worker first, then the end of the one before.
         startMember("replica");
         Path log = Path.of("target", "replica-3.log");
-        await().atMost(LIMIT).until(() -> Files.readString(log).contains("Host has a new controller"));
+        await().atMost(LIMIT).until(() -> Files.readString(log).contains("Node has a new controller"));
         first.toHandle().destroy();
         assertTrue(first.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "the first worker leaves");
         awaitStatus(

@@ -48,7 +48,7 @@ final class HistoryClient {
     private CompletionStage<HistoryAnswer> ask(Function<ActorRef<HistoryAnswer>, HistoryCommand> question) {
         List<Member> hosts = ControllerHosts.inOrder(system);
         if (hosts.isEmpty()) {
-            return CompletableFuture.failedFuture(new TimeoutException("no node may host the controller"));
+            return CompletableFuture.failedFuture(new TimeoutException("no node may run the controller"));
         }
         return AskPattern.<HistoryCommand, HistoryAnswer>ask(
                         ControllerHosts.history(system, hosts.get(0)), question::apply, TIMEOUT, system.scheduler())

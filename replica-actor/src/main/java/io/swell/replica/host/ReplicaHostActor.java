@@ -242,7 +242,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         ReplicaId replica = order.replica();
         boolean leaves = departure.hasBegun() || member.isSealed();
         if (leaves || inventory.wasStopped(replica)) {
-            log.startIgnored(replica, leaves ? "the host leaves" : "it was stopped before");
+            log.startIgnored(replica, leaves ? "the node leaves" : "it was stopped before");
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             journal.starts(replica, order.spec().version());

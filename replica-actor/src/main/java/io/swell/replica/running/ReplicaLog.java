@@ -121,11 +121,11 @@ public final class ReplicaLog {
     }
 
     public void hosting(String dispatcher) {
-        LOGGER.info("Host is ready for replicas. host={} dispatcher={}", source, dispatcher);
+        LOGGER.info("Node is ready for replicas. host={} dispatcher={}", source, dispatcher);
     }
 
     public void controllerIntroduced(Term term) {
-        LOGGER.info("Host has a new controller. host={} term={}", source, term.number());
+        LOGGER.info("Node has a new controller. host={} term={}", source, term.number());
     }
 
     public void lowerTermRefused(Object order, Term highest, long refusedSoFar) {
@@ -168,7 +168,7 @@ public final class ReplicaLog {
 
     public void leaving(Duration limit, int replicas) {
         LOGGER.info(
-                "Host leaves. host={} limit={} replicas={}",
+                "Node leaves. host={} limit={} replicas={}",
                 source,
                 DurationText.of(limit.truncatedTo(ChronoUnit.MILLIS)),
                 replicas);
@@ -177,17 +177,17 @@ public final class ReplicaLog {
     /** Warns only if a controller answers: when the whole cluster stops, no replacement is expected. */
     public void drainsByItself(int replicas, boolean hasController) {
         if (!hasController) {
-            LOGGER.info("Host drains its replicas, since no controller answers. host={} replicas={}", source, replicas);
+            LOGGER.info("Node drains its replicas, since no controller answers. host={} replicas={}", source, replicas);
             return;
         }
         LOGGER.warn(
-                "Host drains replicas that were not replaced elsewhere. Add capacity, or raise replacement-timeout if they start slowly. host={} replicas={}",
+                "Node drains replicas that were not replaced elsewhere. Add capacity, or raise replacement-timeout if they start slowly. host={} replicas={}",
                 source,
                 replicas);
     }
 
     public void left(int remaining) {
-        LOGGER.info("Host has left. host={} replicasRemaining={}", source, remaining);
+        LOGGER.info("Node has left. host={} replicasRemaining={}", source, remaining);
     }
 
     /** A custom exception may throw when it is printed. */

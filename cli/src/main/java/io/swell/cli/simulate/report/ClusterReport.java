@@ -96,7 +96,7 @@ public final class ClusterReport {
                 "deployment",
                 ">requests",
                 ">late",
-                "promise",
+                "goal",
                 ">wait p99",
                 ">longest",
                 ">most replicas",
@@ -132,7 +132,7 @@ public final class ClusterReport {
     }
 
     private static String promise(Lateness lateness) {
-        return lateness.keepsPromise() ? "kept" : "BROKEN";
+        return lateness.keepsPromise() ? "met" : "MISSED";
     }
 
     private Lateness lateness(String deployment) {
@@ -195,7 +195,7 @@ public final class ClusterReport {
     /** One row for each fleet, Swell first. */
     public TextTable comparison() {
         TextTable table = new TextTable(
-                "", "", ">node-hours", ">price", ">of Swell", ">late", "promise", ">deployments that break it");
+                "", "", ">node-hours", ">price", ">of Swell", ">late", "goal", ">deployments that miss it");
         for (FleetCost each : fleets()) {
             table.row(
                     name(each.kind()),
@@ -212,7 +212,7 @@ public final class ClusterReport {
                                     + outcome.deployments().size()
                             : "-");
         }
-        return table.withoutEmptyColumns("price", "deployments that break it");
+        return table.withoutEmptyColumns("price", "deployments that miss it");
     }
 
     private static String name(Kind kind) {
@@ -232,7 +232,7 @@ public final class ClusterReport {
         List<String> lines = new ArrayList<>();
         lines.add(costs.bestOther()
                 .map(other -> verdict(other, keeps))
-                .orElse(keeps ? "Only Swell keeps the promise." : "None of them keeps the promise."));
+                .orElse(keeps ? "Only Swell meets the goal." : "None of them meets the goal."));
         if (costs.other(Kind.KUBERNETES_TUNED).isPresent()) {
             lines.add("Kubernetes is emulated. The fixed fleet and the tuned setting are chosen with hindsight.");
         }
@@ -242,7 +242,7 @@ public final class ClusterReport {
     private String verdict(FleetCost other, boolean swellKeeps) {
         String named = (other.kind() == Kind.FIXED ? "a fixed fleet of " : "Kubernetes with ") + other.setting();
         if (!swellKeeps) {
-            return "Swell breaks the promise; " + named + " keeps it.";
+            return "Swell misses the goal; " + named + " meets it.";
         }
         double own = costs.amount(costs.swell());
         double others = costs.amount(other);

@@ -37,7 +37,7 @@ public record Report(
     public String heading() {
         return String.format(
                 Locale.ROOT,
-                "%s: %s; %d slots, cold start %s, SLO %s, %d warm, %d..%d replicas%s, seed %d",
+                "%s: %s; %d slots, cold start %s, goal %s, %d warm, %d..%d replicas%s, seed %d",
                 files.stream().map(Path::toString).collect(Collectors.joining(" ")),
                 trace.summary(),
                 conditions.slots(),

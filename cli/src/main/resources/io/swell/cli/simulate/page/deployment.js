@@ -107,7 +107,7 @@
           ...data.runs.map((run, i) =>
             runLine(i, (chart, value, series, at) => (at === null || at === undefined ? "–" : duration(waits[i][at]))),
           ),
-          line("SLO", css("--text"), () => duration(data.slo), { dash: [5, 4], width: 1 }),
+          line("goal", css("--text"), () => duration(data.slo), { dash: [5, 4], width: 1 }),
         ],
         axes: [
           axis({

@@ -52,7 +52,7 @@ final class Allowance {
                 ? ""
                 : String.format(
                         Locale.ROOT,
-                        "over the SLO: %.2f %% waited longer than slo.wait in about the last day, %.2f %% may",
+                        "misses its goal: %.2f %% waited longer than slo.wait in about the last day, %.2f %% may",
                         100 * late / Math.max(late, arrivals),
                         100 * promisedShare);
     }

@@ -58,7 +58,7 @@ public record CanaryVerdict(State state, String why) {
         return shortage.isEmpty()
                 ? this
                 : new CanaryVerdict(
-                        state, "no host has capacity for a replica with the new configuration: " + shortage);
+                        state, "no node has capacity for a replica with the new configuration: " + shortage);
     }
 
     private static String share(Calls calls) {

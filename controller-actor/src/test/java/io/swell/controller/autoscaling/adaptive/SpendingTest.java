@@ -29,7 +29,7 @@ class SpendingTest {
         assertThat(sizing.breach()).isEmpty();
 
         play(2, 0.1);
-        assertThat(sizing.breach()).startsWith("over the SLO: 2.").endsWith("in about the last day, 1.00 % may");
+        assertThat(sizing.breach()).startsWith("misses its goal: 2.").endsWith("in about the last day, 1.00 % may");
 
         play(24, 0);
         assertThat(sizing.breach()).isEmpty();

@@ -36,7 +36,7 @@ class CanaryVerdictTest {
 
         assertThat(verdict.state()).isEqualTo(State.FAILED);
         assertThat(verdict.why())
-                .isEqualTo("no host has capacity for a replica with the new configuration: each needs cpu 1");
+                .isEqualTo("no node has capacity for a replica with the new configuration: each needs cpu 1");
     }
 
     @Test
