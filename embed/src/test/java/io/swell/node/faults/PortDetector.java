@@ -10,11 +10,13 @@ import akka.remote.FailureDetector;
 import com.typesafe.config.Config;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /**
  * A failure detector without false alarms, for tests whose subject is what follows a failure. A silent node is lost only if its
@@ -25,6 +27,9 @@ public final class PortDetector implements FailureDetector {
     private static final Duration SILENCE = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
     private static final int CONNECT_MILLIS = 1_000;
+
+    /** One attempt can time out because this JVM has stalled, or a packet was lost. */
+    private static final int ATTEMPTS = 2;
 
     private final AtomicBoolean probing = new AtomicBoolean();
     private long heardNanos;
@@ -83,18 +88,29 @@ public final class PortDetector implements FailureDetector {
     private void probeIfSilent(Address node, Executor threads) {
         if (isSilent() && probing.compareAndSet(false, true)) {
             threads.execute(() -> {
-                try (Socket socket = new Socket()) {
-                    socket.connect(
-                            new InetSocketAddress(
-                                    node.getHost().orElseThrow(), node.getPort().orElseThrow()),
-                            CONNECT_MILLIS);
-                    accepted();
-                } catch (IOException e) {
-                    refused();
+                try {
+                    if (IntStream.range(0, ATTEMPTS).anyMatch(attempt -> accepts(node))) {
+                        accepted();
+                    } else {
+                        refused();
+                    }
                 } finally {
                     probing.set(false);
                 }
             });
+        }
+    }
+
+    /** Without {@code NO_PROXY}, the search for a proxy counts towards the timeout, and loads classes the first time. */
+    private static boolean accepts(Address node) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(
+                            node.getHost().orElseThrow(), node.getPort().orElseThrow()),
+                    CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 }
