@@ -81,8 +81,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     }
 
     private static AdaptiveSizing sizing(AutoscalingConfig config, int slots, int target) {
-        double wait = config.slo().longestWait().orElseThrow().toNanos() / 1e9;
-        return new AdaptiveSizing(wait, config.slo().violations(), slots, config.maxReplicas(), target);
+        return new AdaptiveSizing(waitSeconds(config), config.slo().violations(), slots, config.maxReplicas(), target);
     }
 
     /** The first evaluation only reads where the counters stand. */
@@ -119,13 +118,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
         double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
         double waiting = Math.min(ongoing, (seenQueued + context.liveQueued()) / 2);
+        double ended = (double) (context.counts().ends() - seenEnds);
         Interval real = new Interval(
                 seconds,
                 waiting,
                 ongoing - waiting,
                 (double) (context.counts().arrivals() - seenArrivals),
-                (double) (context.counts().ends() - seenEnds),
-                (double) (context.counts().lateWaits() - seenLate),
+                ended,
+                Math.max((double) (context.counts().lateWaits() - seenLate), ended * shareLateForCpu(context.config())),
                 context.liveQueued(),
                 context.running(),
                 context.target() > context.running());
@@ -133,6 +133,17 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
         wanted = its.observe(interval);
         hasLearned = true;
+    }
+
+    /** Measured slots are ample, so calls wait for a CPU instead. A policy that did not count them would give up its whole reserve. */
+    private double shareLateForCpu(AutoscalingConfig scaling) {
+        return replicaSlots != null && replicaSlots.config().isMeasured()
+                ? replicaSlots.shareLateForCpu(waitSeconds(scaling))
+                : 0;
+    }
+
+    private static double waitSeconds(AutoscalingConfig config) {
+        return config.slo().longestWait().orElseThrow().toNanos() / 1e9;
     }
 
     /** No request is ongoing and no replica can be removed: nothing needs another evaluation until load arrives. */

@@ -191,6 +191,11 @@ public final class DeploymentSlots {
                         / (FULL_CPU * config.cpu());
     }
 
+    /** The share of the calls that now wait longer than that for a CPU, inside their slots. */
+    public double shareLateForCpu(double seconds) {
+        return use.shareWaitingLongerThan(seconds, profile.callSeconds());
+    }
+
     /** Puts what was measured in front of a policy's state. */
     public byte[] saveWith(byte[] policy) {
         if (measured == null) {
