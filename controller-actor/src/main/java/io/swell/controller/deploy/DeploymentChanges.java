@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Carries out changes of deployments while the cluster runs, and saves them before operators get an answer. If a change starts
@@ -156,6 +157,11 @@ public final class DeploymentChanges {
         boolean changed = false;
         for (Waiting each : ready) {
             changed |= carryOut(each.change(), judge(each.change()), nowMicros);
+        }
+        if (!ready.isEmpty()) {
+            questions.forgetAllBut(Stream.concat(
+                    deployments.inUse().map(HandlerQuestions::versionOf),
+                    waiting.stream().map(Waiting::version)));
         }
         return changed;
     }

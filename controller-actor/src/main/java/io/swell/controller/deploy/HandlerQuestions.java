@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks replica hosts whether they can load the handler classes of applied configurations, and tells the fleet their answers. Messages
@@ -113,6 +114,18 @@ final class HandlerQuestions {
                 open.remove(answer.process());
             }
         }
+    }
+
+    /** Forgets which hosts lack other handlers than these. Otherwise each new host would be asked about every refused change. */
+    void forgetAllBut(Stream<String> neededVersions) {
+        if (missing.isEmpty()) {
+            return;
+        }
+        Map<String, String> needless = new HashMap<>();
+        missing.keySet().forEach(version -> needless.put(version, ""));
+        neededVersions.forEach(needless::remove);
+        missing.keySet().removeAll(needless.keySet());
+        hosts.all().keySet().forEach(host -> fleet.handlersChecked(host, needless));
     }
 
     /** Whether every host has answered about this version. */

@@ -156,7 +156,7 @@ public final class AppliedDeployments {
     }
 
     /** Configurations of all deployments, and those on trial. */
-    Stream<DeploymentConfig> inUse() {
+    public Stream<DeploymentConfig> inUse() {
         return Stream.concat(deployed.values().stream(), tried.values().stream());
     }
 
