@@ -188,6 +188,10 @@ final class PooledCluster {
                 .sum();
     }
 
+    int hostsSoFar() {
+        return everyHost.size();
+    }
+
     List<ReplicaId> cutOff() {
         return everyHost.stream().flatMap(host -> host.cutOff.stream()).toList();
     }
