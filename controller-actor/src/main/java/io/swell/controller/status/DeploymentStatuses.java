@@ -105,7 +105,7 @@ final class DeploymentStatuses {
 
     private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
         DeploymentScaler scaler = autoscaler.of(config.id());
-        SlotText text = new SlotText(config, scaler.slots());
+        SlotText text = new SlotText(config, scaler.slots(), fleet.hasWorkers(config.id()));
         boolean isBehindHandler =
                 Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return new ClusterStatus.ReplicaSizing(

@@ -23,8 +23,10 @@ final class SlotText {
     private final DeploymentConfig config;
     private final DeploymentSlots slots;
     private final CallProfile calls;
+    private final boolean isWorker;
 
-    SlotText(DeploymentConfig config, DeploymentSlots slots) {
+    SlotText(DeploymentConfig config, DeploymentSlots slots, boolean isWorker) {
+        this.isWorker = isWorker;
         this.config = config;
         this.slots = slots;
         this.calls = slots.profile();
@@ -64,7 +66,8 @@ final class SlotText {
         return cost.isEmpty()
                 ? ""
                 : times() + ", but a replica takes " + slots.present() + cost + ": set swell.deployments." + config.id()
-                        + ".max-ongoing-requests = auto";
+                        + ".max-ongoing-requests = auto"
+                        + (isWorker ? " (for a Spring listener, a number up to " + fitting + ")" : "");
     }
 
     private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotTextTest {
 
+    private boolean isWorker;
     private Window recent = Window.EMPTY;
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
@@ -35,7 +36,7 @@ class SlotTextTest {
         slots.watch(start, true);
         slots.watch(end, true);
         recent = Window.between(start, end, false);
-        return new SlotText(config, slots);
+        return new SlotText(config, slots, isWorker);
     }
 
     @Test
@@ -51,6 +52,13 @@ class SlotTextTest {
         assertThat(text("autoscaling." + goal, 3, 0, 600, 0).advice(recent, 18, 18, 4))
                 .isEqualTo(
                         "a call computes for 3 ms and waits for 600 ms, but a replica takes 5; about 1 of its 18 replicas would do, which saves 4 nodes: set swell.deployments.it.max-ongoing-requests = auto");
+    }
+
+    @Test
+    void offersAWorkerANumberTooSinceListenersRefuseAuto() {
+        isWorker = true;
+        assertThat(text("replicas = 2", 1, 0, 99, 400).advice(recent, 2, 2, 2))
+                .endsWith("= auto (for a Spring listener, a number up to 200)");
     }
 
     @Test
