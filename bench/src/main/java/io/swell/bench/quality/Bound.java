@@ -5,7 +5,7 @@ import io.swell.simulator.Trace;
 import io.swell.simulator.bound.LowerBound;
 import java.util.OptionalDouble;
 
-/** A lower bound for the cost of every plan that meets the SLO, even one that knows the whole trace. */
+/** A lower bound for the cost of every plan that meets the goal, even one that knows the whole trace. */
 @FunctionalInterface
 public interface Bound {
 

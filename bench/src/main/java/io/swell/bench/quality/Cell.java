@@ -27,9 +27,9 @@ public record Cell(String workload, int coldStartSeconds, int slots, double sloS
         return place() + ", seed " + seed;
     }
 
-    /** Everything but the seed, as in {@code bursty, cold start 10 s, 5 slots, SLO 0.5 s}. */
+    /** Everything but the seed, as in {@code bursty, cold start 10 s, 5 slots, slo.wait 0.5 s}. */
     String place() {
         return workload + ", cold start " + coldStartSeconds + " s, " + slots + (slots == 1 ? " slot" : " slots")
-                + ", SLO " + FigureText.number(sloSeconds) + " s";
+                + ", slo.wait " + FigureText.number(sloSeconds) + " s";
     }
 }

@@ -8,10 +8,10 @@ import java.util.OptionalDouble;
  * The results of Swell, its peers and the best fixed size in one cell.
  *
  * @param own Swell's run
- * @param stock each peer with default settings, whether it meets the SLO or not
- * @param tuned each peer at its cheapest set-point that meets the SLO; peers without one are left out
- * @param fixed the smallest fixed number of replicas that meets the SLO; empty if none does
- * @param bound lower bound for the cost of any plan that meets the SLO; empty if none was computed
+ * @param stock each peer with default settings, whether it meets the goal or not
+ * @param tuned each peer at its cheapest set-point that meets the goal; peers without one are left out
+ * @param fixed the smallest fixed number of replicas that meets the goal; empty if none does
+ * @param bound lower bound for the cost of any plan that meets the goal; empty if none was computed
  */
 public record CellResult(
         Cell cell, Score own, List<Rival> stock, List<Rival> tuned, Optional<Rival> fixed, OptionalDouble bound) {
@@ -29,12 +29,12 @@ public record CellResult(
         return Rival.cheapestWithin(stock);
     }
 
-    /** Whether a tuned peer or a fixed size meets the SLO. Both are chosen with hindsight. */
+    /** Whether a tuned peer or a fixed size meets the goal. Both are chosen with hindsight. */
     boolean isFeasible() {
         return bestTuned().isPresent() || fixed.isPresent();
     }
 
-    /** Whether a tuned peer meets the SLO. A fixed size does not count, as it does not follow the load. */
+    /** Whether a tuned peer meets the goal. A fixed size does not count, as it does not follow the load. */
     boolean isTunable() {
         return bestTuned().isPresent();
     }

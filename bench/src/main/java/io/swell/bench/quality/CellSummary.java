@@ -8,15 +8,15 @@ import java.util.function.Function;
  * Swell's results over many cells. Each seed counts as a separate cell.
  *
  * @param cells number of all cells
- * @param feasible cells in which a tuned peer or a fixed size meets the SLO, with at most 1 % late requests
- * @param met feasible cells in which Swell meets the SLO, too
- * @param tunable feasible cells in which a tuned peer meets the SLO, not only a fixed size
- * @param tunableMet tunable cells in which Swell meets the SLO, too
+ * @param feasible cells in which a tuned peer or a fixed size meets the goal, with at most 1 % late requests
+ * @param met feasible cells in which Swell meets the goal, too
+ * @param tunable feasible cells in which a tuned peer meets the goal, not only a fixed size
+ * @param tunableMet tunable cells in which Swell meets the goal, too
  * @param late share of late requests in each cell, 0 to 1
  * @param tuned Swell's cost as a multiple of the best tuned peer's, for cells in which both meet the SLO
  * @param stock the same for the best peer with default settings
  * @param fixed the same for the best fixed size
- * @param bound Swell's cost as a multiple of the lower bound, for cells in which Swell meets the SLO
+ * @param bound Swell's cost as a multiple of the lower bound, for cells in which Swell meets the goal
  * @param reversals of the target per hour, in each cell
  */
 public record CellSummary(
@@ -51,12 +51,12 @@ public record CellSummary(
                 Ratios.of(results.stream().mapToDouble(result -> result.own().reversalsPerHour())));
     }
 
-    /** Share of the feasible cells in which Swell meets the SLO, 0 to 1; NaN if no cell is feasible. */
+    /** Share of the feasible cells in which Swell meets the goal, 0 to 1; NaN if no cell is feasible. */
     public double shareMet() {
         return feasible == 0 ? Double.NaN : met / (double) feasible;
     }
 
-    /** Share of the tunable cells in which Swell meets the SLO, 0 to 1; NaN if no cell is tunable. */
+    /** Share of the tunable cells in which Swell meets the goal, 0 to 1; NaN if no cell is tunable. */
     public double shareOfTunableMet() {
         return tunable == 0 ? Double.NaN : tunableMet / (double) tunable;
     }

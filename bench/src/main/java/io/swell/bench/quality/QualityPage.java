@@ -55,12 +55,12 @@ final class QualityPage {
         return List.of(
                 String.format(
                         Locale.ROOT,
-                        "Of %,d cells, the SLO can be met in %,d: a peer tuned for the cell or the best fixed size has",
+                        "Of %,d cells, the goal can be met in %,d: a peer tuned for the cell or the best fixed size has",
                         standing.cells(),
                         standing.feasible()),
                 String.format(
                         Locale.ROOT,
-                        "at most 1 %% late requests. Swell is not tuned and meets the SLO in %,d of them (%.0f %%)."
+                        "at most 1 %% late requests. Swell is not tuned and meets the goal in %,d of them (%.0f %%)."
                                 + " Where both meet it, Swell costs",
                         standing.met(),
                         100 * standing.shareMet()),
@@ -74,7 +74,7 @@ final class QualityPage {
                 "",
                 String.format(
                         Locale.ROOT,
-                        "In %,d of these cells, no peer meets the SLO at any set-point. Only a fixed size does,"
+                        "In %,d of these cells, no peer meets the goal at any set-point. Only a fixed size does,"
                                 + " because all its replicas",
                         standing.feasible() - standing.tunable()),
                 String.format(

@@ -33,7 +33,7 @@ record QualityRun(BenchReport report, List<CellResult> results) {
         List<CellResult> results = MatrixRun.play(matrix, own, bound, System.err::println);
         BenchReport report = new BenchReport(call.name());
         recorded.missing().forEach(name -> report.line("SKIPPED: all cells of " + name + ": the recording is missing"));
-        report.line(results.size() + " cells; policy " + own.policy() + ", configured for the SLO but not tuned.");
+        report.line(results.size() + " cells; policy " + own.policy() + ", configured for the goal but not tuned.");
         report.line("Cost ratios are medians over the cells in which both sides have at most 1 % late requests.")
                 .line("");
         report.table(QualityTables.families(results).text()).line("");

@@ -49,7 +49,7 @@ public final class QualityTables {
         MarkdownTable table = new MarkdownTable(
                 "family",
                 ">cells",
-                ">SLO can be met",
+                ">goal can be met",
                 ">Swell meets it",
                 ">cost / best tuned",
                 ">90th percentile",
@@ -87,7 +87,7 @@ public final class QualityTables {
             MarkdownTable table = new MarkdownTable(
                     ">cold start",
                     ">slots",
-                    ">SLO",
+                    ">slo.wait",
                     ">late",
                     ">cost",
                     ">/ best tuned",
@@ -160,7 +160,7 @@ public final class QualityTables {
                 : FigureText.percent(median);
     }
 
-    /** Cost of each peer that meets the SLO, with default settings and tuned, in thousands of replica-seconds. */
+    /** Cost of each peer that meets the goal, with default settings and tuned, in thousands of replica-seconds. */
     public static MarkdownTable peers(List<CellResult> results) {
         List<String> headings = new ArrayList<>(List.of("cell", ">Swell"));
         for (String peer : SettingRun.PEERS) {

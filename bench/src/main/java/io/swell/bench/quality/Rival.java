@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Rival(String name, String setting, Score score) {
 
-    /** The cheapest rival that meets the SLO; the first one if several cost the same. */
+    /** The cheapest rival that meets the goal; the first one if several cost the same. */
     static Optional<Rival> cheapestWithin(Collection<Rival> rivals) {
         return rivals.stream()
                 .filter(rival -> rival.score.isWithin())

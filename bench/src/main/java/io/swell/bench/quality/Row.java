@@ -63,7 +63,7 @@ record Row(Cell place, List<CellResult> results, CellSummary standing) {
                         isLate() ? "late in " + lost + " of " + standing.feasible() : "",
                         isDearer() ? "dearer" : "",
                         isRestless() ? "restless" : "",
-                        standing.feasible() == 0 ? "no peer or fixed size meets the SLO" : "")
+                        standing.feasible() == 0 ? "no peer or fixed size meets the goal" : "")
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.joining(", "));
     }

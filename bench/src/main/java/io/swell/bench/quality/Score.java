@@ -14,7 +14,7 @@ public record Score(double late, double cost, double reversalsPerHour) {
     /** Share of late requests that is allowed. */
     static final double MOST_LATE = Outcome.VIOLATION_BUDGET;
 
-    /** Whether the run meets the SLO: at most 1 % of its requests are late. */
+    /** Whether the run meets the goal: at most 1 % of its requests are late. */
     boolean isWithin() {
         return late <= MOST_LATE;
     }

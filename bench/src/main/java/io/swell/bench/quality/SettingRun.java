@@ -13,7 +13,7 @@ import java.util.OptionalDouble;
 
 /**
  * Simulates the cells of one setting. All peers are tuned alike: each runs with the same set-points, and its cheapest
- * run that meets the SLO counts. So tuned peers have the advantage of hindsight; Swell does not.
+ * run that meets the goal counts. So tuned peers have the advantage of hindsight; Swell does not.
  */
 final class SettingRun {
 
@@ -86,7 +86,7 @@ final class SettingRun {
         return Rival.cheapestWithin(sweep.stream().map(played -> played.at(slo)).toList());
     }
 
-    /** Binary search for the smallest fixed size that meets the SLO: fewer replicas never shorten a wait. */
+    /** Binary search for the smallest fixed size that meets the goal: fewer replicas never shorten a wait. */
     private Optional<Rival> fewestFixed(int slo) {
         int slots = setting.slots();
         int low = 1;

@@ -31,7 +31,7 @@ class QualityPageTest {
         assertThat(String.join(" ", lines))
                 .contains("Skipped because of missing recordings: bursty (b.csv).")
                 .contains("in 2: a peer tuned for the cell")
-                .contains("meets the SLO in 1 of them (50 %)")
+                .contains("meets the goal in 1 of them (50 %)")
                 .contains("0.90 × the best tuned peer, 0.50 × the best peer with default settings,"
                         + " and 0.75 × the best fixed size")
                 .doesNotContain("Do not quote its figures");
@@ -50,7 +50,7 @@ class QualityPageTest {
         assertThat(String.join(" ", lines))
                 .contains("Do not quote its figures")
                 .contains("Skipped because of missing recordings: bursty (b.csv).")
-                .contains("meets the SLO in 1 of them (50 %)");
+                .contains("meets the goal in 1 of them (50 %)");
         assertThat(lines).startsWith("<!-- begin drawn -->").anySatisfy(line -> assertThat(line)
                 .startsWith("| sine | 2 | 2 | 1 (50 %) | 0.90 |"));
     }

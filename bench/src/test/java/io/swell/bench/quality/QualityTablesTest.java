@@ -56,7 +56,8 @@ class QualityTablesTest {
     void marksACellInWhichNoPeerOrFixedSizeMeetsTheSlo() {
         CellResult impossible = cell(1, 0.3, 90).result();
 
-        assertThat(QualityTables.cells(List.of(impossible)).get(4)).endsWith("| no peer or fixed size meets the SLO |");
+        assertThat(QualityTables.cells(List.of(impossible)).get(4))
+                .endsWith("| no peer or fixed size meets the goal |");
     }
 
     @Test
@@ -65,7 +66,7 @@ class QualityTablesTest {
 
         assertThat(lines).hasSize(3);
         assertThat(lines.get(2))
-                .isEqualTo("| step, cold start 60 s, 1 slot, SLO 1 s | 0.00 % | 1.20 | hpa-external 0.5 | 12.0"
+                .isEqualTo("| step, cold start 60 s, 1 slot, slo.wait 1 s | 0.00 % | 1.20 | hpa-external 0.5 | 12.0"
                         + " | dearer, restless |");
     }
 
@@ -81,7 +82,7 @@ class QualityTablesTest {
         List<String> lines = QualityTables.peers(List.of(result, otherSeed)).markdown();
 
         assertThat(lines.get(2))
-                .isEqualTo("| sine, cold start 10 s, 5 slots, SLO 0.5 s | 90.0 (1/2) | 200.0 (1/2) | – | – | – | –"
+                .isEqualTo("| sine, cold start 10 s, 5 slots, slo.wait 0.5 s | 90.0 (1/2) | 200.0 (1/2) | – | – | – | –"
                         + " | 95.5 (1/2) | – | – | – | – | 120.0 (1/2) |");
     }
 
