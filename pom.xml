@@ -71,6 +71,7 @@
     <assertj.version>3.27.7</assertj.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <archunit.version>1.5.0</archunit.version>
+    <spring-rabbit.version>3.2.12</spring-rabbit.version>
     <palantir.version>2.74.0</palantir.version>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>

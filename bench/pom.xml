@@ -20,6 +20,18 @@
     <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <!-- Spring names older parts of Micrometer than Swell does. -->
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>io.swell</groupId>
@@ -37,6 +49,27 @@
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-spring-boot-starter</artifactId>
+      <exclusions>
+        <!-- The command line brings a newer one. -->
+        <exclusion>
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <version>${spring-rabbit.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-math3</artifactId>
+      <version>3.6.1</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

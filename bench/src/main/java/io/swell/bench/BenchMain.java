@@ -1,5 +1,6 @@
 package io.swell.bench;
 
+import io.swell.bench.cost.Costs;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.nodes.ColdNodes;
 import io.swell.bench.nodes.NodeKills;
@@ -20,6 +21,7 @@ import io.swell.bench.services.ServiceStreams;
 import io.swell.bench.services.ValueFormats;
 import io.swell.bench.slots.KindsOfCode;
 import io.swell.bench.slots.RealSlots;
+import io.swell.bench.soak.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,15 +34,24 @@ import java.util.Set;
 /**
  * Runs one bench and prints its results. Arguments:
  * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
- * [--server NAME] [--only NAMES]}.
+ * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
  */
 public final class BenchMain {
 
-    private static final Set<String> OPTIONS =
-            Set.of("--json", "--markdown", "--shared", "--first", "--beside", "--server", "--only");
+    private static final Set<String> OPTIONS = Set.of(
+            "--json",
+            "--markdown",
+            "--shared",
+            "--first",
+            "--beside",
+            "--server",
+            "--only",
+            "--minutes",
+            "--data",
+            "--days");
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -89,8 +100,9 @@ public final class BenchMain {
     }
 
     private static int usage() {
-        System.err.println("usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
-                + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES]\n");
+        System.err.println(
+                "usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
+                        + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
     }
@@ -122,11 +134,13 @@ public final class BenchMain {
         benches.put("warm-up", new ColdNodes());
         benches.put("node-kills", new NodeKills());
         benches.put("quiet-fleet", new QuietFleet());
+        benches.put("soak", new Soak());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
         benches.put("kinds-of-code", new KindsOfCode());
+        benches.put("cost", new Costs());
         benches.put("node-planning", new NodePlanning());
         benches.put("simulation-speed", new SimulationSpeed());
         return benches;

@@ -97,7 +97,8 @@ public final class ChildCommands {
         }
     }
 
-    private static long liveHeap() {
+    /** In bytes, after full collections. */
+    public static long liveHeap() {
         long used = Long.MAX_VALUE;
         for (int i = 0; i < 3; i++) {
             System.gc();

@@ -104,6 +104,11 @@ public final class ChildJvm implements AutoCloseable {
         return answerTo(command);
     }
 
+    /** The file with its error output, until it is closed. */
+    public Path log() {
+        return log;
+    }
+
     public long pid() {
         return process.pid();
     }

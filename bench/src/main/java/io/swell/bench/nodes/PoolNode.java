@@ -16,9 +16,6 @@ import java.nio.file.Path;
 /** A node of a cluster with a pool. Its deployment {@code queue}, if declared, works on a {@link FolderQueue}. */
 public final class PoolNode {
 
-    /** An option of the JVMs of the pool, by which {@link PoolProcesses} knows them. */
-    static final String MARK = "-Dbench.pool=general";
-
     private PoolNode() {}
 
     /** Without arguments, a process of the pool. Otherwise a controller, with its port, the seed's port and its configuration. */
@@ -73,6 +70,11 @@ public final class PoolNode {
                   }
                 }
                 """
-                .formatted(ConfigUtil.quoteString(queue.toString()), cpu, maxNodes, PoolNode.class.getName(), MARK);
+                .formatted(
+                        ConfigUtil.quoteString(queue.toString()),
+                        cpu,
+                        maxNodes,
+                        PoolNode.class.getName(),
+                        PoolProcesses.MARK);
     }
 }

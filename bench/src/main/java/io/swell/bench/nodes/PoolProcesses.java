@@ -4,9 +4,13 @@ import io.swell.bench.Rig;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Counts the processes of the pool in the operating system, without asking Swell. It also follows those whose parent has died. */
-final class PoolProcesses implements AutoCloseable {
+public final class PoolProcesses implements AutoCloseable {
+
+    /** The option by which the JVMs of the pool are known. */
+    public static final String MARK = "-Dbench.pool=general";
 
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -17,7 +21,7 @@ final class PoolProcesses implements AutoCloseable {
     private int most;
     private volatile boolean isClosed;
 
-    PoolProcesses() {
+    public PoolProcesses() {
         Thread counter = new Thread(
                 () -> {
                     while (!isClosed) {
@@ -44,18 +48,22 @@ final class PoolProcesses implements AutoCloseable {
 
     /** A process that has ended has no command line, even if its parent has not noticed that yet. */
     private static boolean isOfPool(ProcessHandle process) {
-        return process.info().commandLine().orElse("").contains(" " + PoolNode.MARK + " ");
+        return process.info().commandLine().orElse("").contains(" " + MARK + " ");
     }
 
     synchronized int living() {
         return living.size();
     }
 
-    synchronized int started() {
+    public synchronized Set<Long> pids() {
+        return living.stream().map(ProcessHandle::pid).collect(Collectors.toSet());
+    }
+
+    public synchronized int started() {
         return started;
     }
 
-    synchronized int most() {
+    public synchronized int most() {
         return most;
     }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.zip.GZIPInputStream;
 
@@ -102,8 +103,8 @@ public final class KindsOfCode implements Bench {
 
     private static Result hpa(KindOfCode kind, Trace trace) {
         SwellSettings settings = settings("auto");
-        FleetCost cost =
-                CostComparison.usualKubernetes(load(kind, trace, settings), settings.nodePools(), KindOfCode.SECONDS);
+        FleetCost cost = CostComparison.usualKubernetes(
+                load(kind, trace, settings), settings.nodePools(), KindOfCode.SECONDS, Optional.empty());
         return new Result(cost.bill().nodeSeconds() / 3_600, 100 * cost.total().share());
     }
 

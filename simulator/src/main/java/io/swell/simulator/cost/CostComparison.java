@@ -94,8 +94,9 @@ public record CostComparison(
     }
 
     /** Plays the loads with an HPA at its usual target only. */
-    public static FleetCost usualKubernetes(List<Load> loads, List<NodePoolConfig> pools, double seconds) {
-        return new EmulatedKubernetes(HomedLoad.of(loads, pools), pools, seconds, Optional.empty())
+    public static FleetCost usualKubernetes(
+            List<Load> loads, List<NodePoolConfig> pools, double seconds, Optional<Duration> podStart) {
+        return new EmulatedKubernetes(HomedLoad.of(loads, pools), pools, seconds, podStart)
                 .play(EmulatedKubernetes.USUAL);
     }
 

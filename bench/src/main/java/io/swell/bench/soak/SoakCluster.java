@@ -1,0 +1,154 @@
+package io.swell.bench.soak;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.swell.Swell;
+import io.swell.bench.Rig;
+import io.swell.bench.jvm.BenchNode;
+import io.swell.bench.jvm.ChildJvm;
+import io.swell.bench.nodes.PoolProcesses;
+import io.swell.node.NodeMain;
+import io.swell.shared.protocol.ClusterStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.StreamSupport;
+
+/** Three controller nodes with a pool of processes, a node with replicas and the HTTP port, and this JVM as the caller. */
+final class SoakCluster implements AutoCloseable {
+
+    /** The README's settings. Replicas and nodes are small, so that a pool fits on two CPUs. */
+    static final String SERVICE =
+            "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms }";
+
+    private static final String SETTINGS =
+            """
+            # JVMs that start take the processors from those that run.
+            akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
+            swell.deployments {
+              waiting { %1$s }
+              computing { %1$s }
+              stream { %1$s }
+              uploads { %1$s, http = true }
+              # Only the pool offers this resource: a node outside it cannot be replaced.
+              leaking.resources { cpu = 0.05, pooled = 1 }
+              jobs { resources.cpu = 0.1, autoscaling { min-replicas = 0, max-replicas = 5, backlog.drain-within = 1m } }
+            }
+            swell.node-pools.general {
+              resources { cpu = 0.5, pooled = 10 }, max-nodes = 5, spare = 0, keep-empty = 30s
+              processes.java-options = ["%2$s"]
+            }
+            """
+                    .formatted(SERVICE, PoolProcesses.MARK);
+
+    private static final int HEAP_MEBIBYTES = 256;
+
+    /** The second controller node has the controller for most of the run. */
+    private static final List<String> STAYING = List.of("controller2", "controller3", "front");
+
+    final int httpPort = BenchNode.freePort();
+    final PoolProcesses pool = new PoolProcesses();
+    final Swell swell;
+
+    private final int seed = BenchNode.freePort();
+    private final Map<String, ChildJvm> nodes = new ConcurrentHashMap<>();
+    private final Queue<ChildJvm> controllersByAge = new ArrayDeque<>();
+    private final Path folder;
+    private final int brokerPort;
+    private int controllersStarted;
+
+    SoakCluster(Path folder, int brokerPort) {
+        this.folder = folder;
+        this.brokerPort = brokerPort;
+        this.swell = Swell.node(ActorSystem.create(
+                        Behaviors.empty(), NodeMain.SYSTEM_NAME, BenchNode.config(seed, seed, "handle", SETTINGS)))
+                .start();
+    }
+
+    void start() throws IOException {
+        addControllers();
+        add(
+                "front",
+                "handle, replica",
+                "swell { replica-host.resources.cpu = 0.3, http { enabled = true, port = %d } }".formatted(httpPort));
+    }
+
+    void addControllers() throws IOException {
+        while (controllersByAge.size() < 3) {
+            controllersStarted++;
+            controllersByAge.add(add("controller" + controllersStarted, "controller, handle", ""));
+        }
+    }
+
+    private ChildJvm add(String name, String roles, String more) throws IOException {
+        int port = BenchNode.freePort();
+        String own =
+                """
+                akka.remote.artery.canonical.port = %d
+                akka.cluster { seed-nodes = ["%s"], roles = [%s] }
+                swell.cluster.state-folder = "%s"
+                """
+                        .formatted(port, BenchNode.address(seed), roles, folder.resolve(name));
+        List<String> options = List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-AlwaysPreTouch",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Dconfig.file=" + Files.writeString(folder.resolve(name + ".conf"), SETTINGS + own + more),
+                "-D" + SoakNode.FOLDER + "=" + folder,
+                "-Dspring.rabbitmq.addresses=127.0.0.1:" + brokerPort);
+        ChildJvm jvm = ChildJvm.start(name, SoakNode.class, HEAP_MEBIBYTES, options);
+        nodes.put(name, jvm);
+        Files.createLink(folder.resolve(name + ".log"), jvm.log());
+        Rig.await(name + " to join", () -> StreamSupport.stream(
+                        Cluster.get(swell.system()).state().getMembers().spliterator(), false)
+                .anyMatch(member -> member.address().toString().equals(BenchNode.address(port))
+                        && member.status().equals(MemberStatus.up())));
+        return jvm;
+    }
+
+    void killController() {
+        controllersByAge.remove().kill();
+    }
+
+    /** Empty while no controller answers. */
+    Optional<ClusterStatus> status() {
+        try {
+            return Optional.of(
+                    swell.status(Duration.ofSeconds(5)).toCompletableFuture().join());
+        } catch (CompletionException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** What the nodes that stay use now, by their names. */
+    Map<String, JsonNode> usage() {
+        Map<String, JsonNode> usage = new HashMap<>();
+        nodes.forEach((name, jvm) -> {
+            if (STAYING.contains(name)) {
+                usage.put(name, jvm.ask("usage"));
+            }
+        });
+        usage.put("caller", new ObjectMapper().valueToTree(Growth.ofThisJvm()));
+        return usage;
+    }
+
+    @Override
+    public void close() {
+        nodes.values().forEach(ChildJvm::close);
+        pool.close();
+        swell.system().terminate();
+    }
+}
