@@ -94,7 +94,8 @@ public final class RunningCluster {
     private static String cure(DeploymentView deployment) {
         String detail = deployment.detail();
         if (detail.contains("crashes nodes: ")) {
-            return "find the crash in the output of the lost nodes, correct it, and run swell resume "
+            return "look for native code, or a call of exit or halt; the lost nodes may have left output or an hs_err_pid"
+                    + " file. Correct it on all nodes, and run swell resume "
                     + deployment.name();
         }
         if (detail.contains("suspected of crashing nodes: ")) {
