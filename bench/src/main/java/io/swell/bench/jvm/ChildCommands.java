@@ -41,7 +41,7 @@ public final class ChildCommands {
         on("mark", arguments -> mark());
         on("threads", arguments -> cpu.nanosByName());
         on("threadCpu", arguments -> threadCpu(arguments.get("named").asText()));
-        on("gc", arguments -> Map.of("heapBytes", liveHeap()));
+        on("gc", arguments -> Map.of("heapBytes", liveHeap(3)));
         on("histogram", arguments -> HeapHistogram.ofThisJvm());
     }
 
@@ -97,10 +97,10 @@ public final class ChildCommands {
         }
     }
 
-    /** In bytes, after full collections. */
-    public static long liveHeap() {
+    /** In bytes, after so many full collections. */
+    public static long liveHeap(int collections) {
         long used = Long.MAX_VALUE;
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < collections; i++) {
             System.gc();
             used = Math.min(used, usedAfterCollection());
         }

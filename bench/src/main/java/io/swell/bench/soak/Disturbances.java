@@ -47,10 +47,10 @@ final class Disturbances {
         cluster.addControllers();
     }
 
-    /** Kills the node of the pool that last began a job, or else a replica. */
+    /** Kills the node of the pool that last began a call, or else a job or a replica. */
     void killNode() {
         Set<Long> living = cluster.pool.pids();
-        long pid = Stream.of(Journal.Event.REPLICA, Journal.Event.JOB_BEGAN)
+        long pid = Stream.of(Journal.Event.REPLICA, Journal.Event.JOB_BEGAN, Journal.Event.CALL)
                 .flatMap(event -> journal.read(event).stream())
                 .map(Journal.Note::pid)
                 .filter(living::contains)
@@ -118,6 +118,13 @@ final class Disturbances {
         Soak.log("waiting for " + what);
         long began = System.nanoTime();
         while (!isOver.getAsBoolean()) {
+            BenchFailure.unless(
+                    !cluster.swell
+                            .system()
+                            .getWhenTerminated()
+                            .toCompletableFuture()
+                            .isDone(),
+                    "the cluster has removed the caller's node; is the machine overloaded?");
             if (System.nanoTime() - began > PATIENCE.toNanos()) {
                 throw new BenchFailure(what + " takes too long: " + cluster.status());
             }

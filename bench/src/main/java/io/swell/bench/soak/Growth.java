@@ -27,7 +27,7 @@ final class Growth {
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         return Map.of(
                 "heap KiB",
-                ChildCommands.liveHeap() / 1_024,
+                ChildCommands.liveHeap(1) / 1_024,
                 "threads",
                 (long) ManagementFactory.getThreadMXBean().getThreadCount(),
                 "open files",

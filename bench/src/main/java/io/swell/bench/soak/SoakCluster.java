@@ -32,12 +32,13 @@ final class SoakCluster implements AutoCloseable {
 
     /** The README's settings. Replicas and nodes are small, so that a pool fits on two CPUs. */
     static final String SERVICE =
-            "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms }";
+            "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 3, slo.wait = 500ms }";
 
     private static final String SETTINGS =
             """
             # JVMs that start take the processors from those that run.
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
+            akka.scheduler.tick-duration = 30ms
             swell.deployments {
               waiting { %1$s }
               computing { %1$s }
@@ -45,10 +46,10 @@ final class SoakCluster implements AutoCloseable {
               uploads { %1$s, http = true }
               # Only the pool offers this resource: a node outside it cannot be replaced.
               leaking.resources { cpu = 0.05, pooled = 1 }
-              jobs { resources.cpu = 0.1, autoscaling { min-replicas = 0, max-replicas = 5, backlog.drain-within = 1m } }
+              jobs { resources.cpu = 0.1, autoscaling { min-replicas = 0, max-replicas = 3, backlog.drain-within = 1m } }
             }
             swell.node-pools.general {
-              resources { cpu = 0.5, pooled = 10 }, max-nodes = 5, spare = 0, keep-empty = 30s
+              resources { cpu = 0.5, pooled = 10 }, max-nodes = 4, spare = 0, keep-empty = 30s
               processes.java-options = ["%2$s"]
             }
             """

@@ -64,13 +64,13 @@ final class SoakLoad {
         Methods computing = cluster.swell.client("computing", Methods.class);
         Methods stream = cluster.swell.client("stream", Methods.class);
         this.senders = List.of(
-                sender("waiting", 30, call -> expect(call, waiting.fetch(call))),
-                sender("computing", 15, call -> expect(call, computing.compute(call))),
-                sender("stream", 2, call -> read(stream, call)),
+                sender("waiting", 20, call -> expect(call, waiting.fetch(call))),
+                sender("computing", 8, call -> expect(call, computing.compute(call))),
+                sender("stream", 1, call -> read(stream, call)),
                 sender("uploads", 1, this::upload),
                 sender(
                         "sending a job",
-                        0.6,
+                        0.4,
                         call -> broker.convertAndSend(SoakNode.QUEUE, Long.toString(jobs.incrementAndGet()))));
         senders.forEach(Thread::start);
     }
