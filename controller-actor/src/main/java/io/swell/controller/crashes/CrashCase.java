@@ -116,6 +116,11 @@ final class CrashCase {
         return residents.stream().anyMatch(each -> each.sinceMicros() >= latestMicros);
     }
 
+    /** Whether it only counts losses, and the next one would be too late to be in a row with them. */
+    boolean hasLapsed(long now) {
+        return suspects.isEmpty() && now - latestMicros >= 15 * MINUTE;
+    }
+
     boolean includes(ProcessId process) {
         return strikes.stream().anyMatch(strike -> strike.process().equals(process));
     }
@@ -139,7 +144,7 @@ final class CrashCase {
     /** Blames a suspect or clears groups, by how long they have run. Returns whether the case is closed. */
     boolean review(Uptimes uptimes, long now) {
         if (suspects.isEmpty()) {
-            return now - latestMicros >= 15 * MINUTE;
+            return hasLapsed(now);
         }
         isBlamed |= soleCrashes() >= STRIKES_TO_BLAME && othersAreSound(uptimes, now);
         suspects.keySet().removeIf(version -> !uptimes.isDeployed(version));

@@ -74,6 +74,7 @@ public final class CrashSearch {
     }
 
     private void forgetOld(long now) {
+        cases.removeIf(each -> each.hasLapsed(now));
         losses.values().removeIf(loss -> now - loss.atMicros() > REMEMBERED_MICROS);
         exits.values().removeIf(exit -> now - exit.atMicros() > MATCH_MICROS);
     }

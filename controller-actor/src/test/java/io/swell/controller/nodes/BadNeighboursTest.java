@@ -71,6 +71,19 @@ class BadNeighboursTest {
     }
 
     @Test
+    void machinesThatAreLostHalfAnHourApartAreNotLostInARow() {
+        CrashingCluster world = pooled("");
+        world.reportsExits = false;
+        for (int loss = 0; loss < 5; loss++) {
+            world.run(1_800);
+            world.end(world.cluster.hosts().get(0), 137);
+            world.run(20);
+
+            assertThat(world.cluster.fleet.quarantine().restraints()).isEmpty();
+        }
+    }
+
+    @Test
     void aBlamedVersionPausesNoPoolAndWaitsForAnOperator() {
         CrashingCluster world = pooled("");
         world.cluster.scale(BAD, 2);
