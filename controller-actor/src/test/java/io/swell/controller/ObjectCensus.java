@@ -45,7 +45,7 @@ public final class ObjectCensus {
         return grown;
     }
 
-    /** @param field as in {@code ReplicaFleet.hosts} */
+    /** What one field holds, such as {@code ReplicaFleet.hosts}. */
     public int count(String field) {
         return counts.getOrDefault(field, 0);
     }

@@ -1,10 +1,12 @@
 package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.swell.controller.ObjectCensus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** One controller launches 5,000 nodes and carries out 10,000 updates, in some simulated days with rolls, crashes and lost machines. */
@@ -27,13 +29,37 @@ class AgedPoolTest {
     void itKeepsNoMoreThanAtHalfItsAgeAndDecidesLikeAFreshOne() {
         liveUntil(2_500, 5_000);
         ObjectCensus halfway = new ObjectCensus(aged.scaler);
-        int savedHalfway = savedSize();
         liveUntil(5_000, 10_000);
 
         assertThat(halfway.count("ReplicaFleet.hosts")).isPositive();
         assertThat(new ObjectCensus(aged.scaler).grownSince(halfway, 10)).isEmpty();
-        assertThat(savedSize()).isLessThanOrEqualTo(savedHalfway + 10);
+        assertThat(savedSize()).as("with at most the latest crash").isLessThan(500);
         assertThat(course(aged)).isEqualTo(course(new PooledCluster(SETTINGS).run(600)));
+    }
+
+    @Test
+    void theBillKeepsTheCostOfDeploymentsThatHaveGoneButNotAllTheirNames() {
+        List<String> names =
+                IntStream.range(0, 1_000).mapToObj(i -> "tenant-" + i).toList();
+        PooledCluster cluster = new PooledCluster(
+                        """
+        node-pools.general { resources.cpu = 100, min-nodes = 1, max-nodes = 1, start-time = 1s }
+        deployments { %s {} }
+        """
+                                .formatted(String.join(" {}, ", names)))
+                .run(30);
+        for (int from = 0; from < names.size(); from += 100) {
+            List<String> present = names.subList(from, from + 100);
+            present.forEach(name -> cluster.scale(name, 1));
+            cluster.run(6);
+            present.forEach(name -> cluster.scale(name, 0));
+        }
+        cluster.run(5);
+
+        assertThat(new ObjectCensus(cluster.scaler).count("Uses.deployments"))
+                .as("names and amounts")
+                .isBetween(400, 900);
+        assertThat(cluster.pool().usage().paid().nodeSeconds()).isCloseTo(cluster.nodeSeconds, within(5.0));
     }
 
     private void liveUntil(int nodes, int allUpdates) {

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Adds up the paid node-seconds of one pool, by what they were used for. A node is paid from its order until it is no longer listed. */
@@ -74,6 +75,7 @@ public final class NodeLedger {
         if (countedMicros != Long.MIN_VALUE) {
             double passed = (double) (now - countedMicros) / Times.SECOND;
             total.add(present, passed);
+            forgetNames();
             seconds += passed;
             price += Bill.of(nodes * passed, pricePerHour).price();
             history.add(
@@ -95,6 +97,24 @@ public final class NodeLedger {
         }
         layout.roomsOf(pool).filter(room -> isPaid(room.member())).forEach(room -> countMember(room, layout, shapes));
         peak = Math.max(peak, nodes);
+    }
+
+    /** Deployments come and go. Those without replicas that are too small to be shown are added to the others. */
+    private void forgetNames() {
+        if (total.deployments.size() > present.deployments.size() + 2 * MOST_DEPLOYMENTS) {
+            largestFirst().stream()
+                    .skip(MOST_DEPLOYMENTS)
+                    .map(Map.Entry::getKey)
+                    .filter(name -> !present.deployments.containsKey(name))
+                    .forEach(name -> total.deployments.merge(
+                            Usage.OTHERS, Objects.requireNonNull(total.deployments.remove(name)), Double::sum));
+        }
+    }
+
+    private List<Map.Entry<String, Double>> largestFirst() {
+        return total.deployments.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .toList();
     }
 
     /** The cluster keeps a member for some seconds after its process has ended. */
@@ -198,9 +218,7 @@ public final class NodeLedger {
 
     public Usage usage() {
         double presentPrice = pool.config().pricePerHour();
-        List<Map.Entry<String, Double>> largestFirst = total.deployments.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .toList();
+        List<Map.Entry<String, Double>> largestFirst = largestFirst();
         Map<String, Double> shown = new TreeMap<>();
         for (int i = 0; i < largestFirst.size(); i++) {
             shown.merge(
