@@ -89,9 +89,11 @@ class DemoWorkloadTest {
                 .mapToInt(name -> CONFIG.getInt(name + ".autoscaling.max-replicas"))
                 .sum();
 
-        int first = 3 * all.getInt("replica-host.resources.cpu");
-        int added = all.getInt("node-pools.extra.max-nodes") * all.getInt("node-pools.extra.resources.cpu");
-        assertThat(replicas).isBetween(first + 1, first + added);
+        double first = 3 * all.getDouble("replica-host.resources.cpu");
+        double added = all.getInt("node-pools.extra.max-nodes") * all.getDouble("node-pools.extra.resources.cpu");
+        assertThat(replicas * all.getDouble("deployment-defaults.resources.cpu"))
+                .isGreaterThan(first)
+                .isLessThanOrEqualTo(first + added);
     }
 
     @Test
