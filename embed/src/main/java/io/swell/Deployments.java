@@ -60,7 +60,9 @@ public final class Deployments {
 
     private CompletionStage<Long> change(DeploymentId deployment, String configuration, long version) {
         return controller
-                .change(deployment, configuration, version, false, 0, Duration.ZERO)
+                .repeatWhile(
+                        answer -> answer.outcome() == ChangeAnswer.Outcome.NOT_YET,
+                        () -> controller.change(deployment, configuration, version, false, 0, Duration.ZERO))
                 .thenApply(Deployments::versionOf);
     }
 

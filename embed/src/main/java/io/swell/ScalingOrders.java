@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  * <p>Methods for deployments return the new target. Each method fails with an {@link IllegalArgumentException} if the controller refuses
  * the order, and with a {@code TimeoutException} if the controller does not answer in time: the order may have been
  * carried out then, and can be repeated. While there is no controller, as right after the start, an order waits up to 30 s
- * for one. Orders of one process are sent one after the other.
+ * for one, and as long again until that knows which replicas run. Orders of one process are sent one after the other.
  */
 public final class ScalingOrders {
 
@@ -91,7 +92,10 @@ public final class ScalingOrders {
     }
 
     private CompletionStage<Void> give(Action action, String name) {
-        return inTurn(patient.hosts(), () -> controller.orderNodes(action, name))
+        return inTurn(
+                        patient.hosts(),
+                        answer -> answer.result() == PoolAnswer.Result.NOT_YET,
+                        () -> controller.orderNodes(action, name))
                 .thenAccept(answer -> {
                     if (answer.result() != PoolAnswer.Result.DONE) {
                         throw new IllegalArgumentException(answer.objection());
@@ -102,15 +106,20 @@ public final class ScalingOrders {
     private CompletionStage<Integer> give(
             String deployment, Function<DeploymentId, CompletionStage<OrderAnswer>> order) {
         DeploymentId id = new DeploymentId(deployment);
-        return inTurn(patient.deployment(id), () -> order.apply(id)).thenApply(ScalingOrders::targetOf);
+        return inTurn(
+                        patient.deployment(id),
+                        answer -> answer.outcome() == OrderAnswer.Outcome.NOT_YET,
+                        () -> order.apply(id))
+                .thenApply(ScalingOrders::targetOf);
     }
 
-    /** An order is sent only once, so a question that can be repeated finds the controller first. */
-    private synchronized <T> CompletionStage<T> inTurn(CompletionStage<?> found, Supplier<CompletionStage<T>> order) {
+    /** An order without an answer is not repeated, so a question finds the controller first. */
+    private synchronized <T> CompletionStage<T> inTurn(
+            CompletionStage<?> found, Predicate<T> isTooEarly, Supplier<CompletionStage<T>> order) {
         CompletionStage<T> answer = lastOrder
                 .handle((result, failure) -> true)
                 .thenCompose(earlierEnded -> found)
-                .thenCompose(status -> order.get());
+                .thenCompose(status -> patient.repeatWhile(isTooEarly, order));
         lastOrder = answer;
         return answer;
     }

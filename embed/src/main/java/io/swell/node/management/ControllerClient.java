@@ -33,7 +33,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +45,9 @@ import java.util.stream.Stream;
  * {@code TimeoutException} if it does not arrive in time; an order may have been carried out then.
  */
 public final class ControllerClient {
+
+    private static final Executor AFTER_A_PAUSE =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final ActorSystem<?> system;
     private final ActorRef<ControllerCommand> controller;
@@ -157,6 +164,21 @@ public final class ControllerClient {
     /** Rolls a pool or drains a node, or cancels that. */
     public CompletionStage<PoolAnswer> orderNodes(OrderNodes.Action action, String name) {
         return order(replyTo -> new OrderNodes(action, name, replyTo));
+    }
+
+    /** Repeats an order, within this client's timeout, while a controller that has just begun refuses it. It has had no effect then. */
+    public <T> CompletionStage<T> repeatWhile(Predicate<T> isTooEarly, Supplier<CompletionStage<T>> order) {
+        return repeatWhile(isTooEarly, order, System.nanoTime() + timeout.toNanos());
+    }
+
+    private static <T> CompletionStage<T> repeatWhile(
+            Predicate<T> isTooEarly, Supplier<CompletionStage<T>> order, long endNanos) {
+        return order.get().thenCompose(answer -> {
+            CompletableFuture<T> answered = CompletableFuture.completedFuture(answer);
+            return isTooEarly.test(answer) && System.nanoTime() - endNanos < 0
+                    ? answered.thenComposeAsync(refusal -> repeatWhile(isTooEarly, order, endNanos), AFTER_A_PAUSE)
+                    : answered;
+        });
     }
 
     /** The latest answers, for times without a controller. */
