@@ -4,6 +4,7 @@ import io.swell.spring.SwellDeployment;
 import io.swell.testsupport.KafkaBroker;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -78,7 +79,10 @@ final class KafkaServer implements TestBroker {
 
     @Override
     public void send(String queue, List<String> messages) throws Exception {
-        try (var producer = new KafkaProducer<>(connection, new StringSerializer(), new StringSerializer())) {
+        // A new partition may refuse the first batch and take the second. The first is then out of order for ever.
+        Map<String, Object> inTurn = new HashMap<>(connection);
+        inTurn.put("max.in.flight.requests.per.connection", 1);
+        try (var producer = new KafkaProducer<>(inTurn, new StringSerializer(), new StringSerializer())) {
             for (Future<?> sent : IntStream.range(0, messages.size())
                     .mapToObj(i -> producer.send(new ProducerRecord<>(queue, i % PARTITIONS, "", messages.get(i))))
                     .toList()) {
