@@ -237,7 +237,9 @@ class MetricsPusherActorTest {
 
         assertThat(report.load().unpacked().handles()).containsExactly(0);
         assertThat(report.load().unpacked().column(QUEUED)).containsExactly(0);
-        assertThat(report.load().unpacked().column(QUEUED_MICROS)).containsExactly(2 * 300_000);
+        assertThat(report.load().unpacked().column(QUEUED_MICROS)[0])
+                .as("both have waited until the pusher learned of the end")
+                .isBetween(2 * 300_000L, 2 * 1_050_000L);
         assertThat(report.load().unpacked().column(ARRIVALS)).containsExactly(2);
     }
 
