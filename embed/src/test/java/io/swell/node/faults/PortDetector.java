@@ -26,7 +26,7 @@ public final class PortDetector implements FailureDetector {
 
     private static final Duration SILENCE = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
-    private static final int CONNECT_MILLIS = 1_000;
+    private static final int CONNECT_MILLIS = 500;
 
     /** One attempt can time out because this JVM has stalled, or a packet was lost. */
     private static final int ATTEMPTS = 2;
