@@ -462,7 +462,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     }
 
     private Behavior<ControllerCommand> onHostsFound(HostsFound message) {
-        membership.found(message.hosts());
+        membership.found(message.hosts(), nowMicros());
         return this;
     }
 

@@ -74,7 +74,8 @@ final class Membership {
     }
 
     /** @param found all present replica hosts */
-    void found(Set<ActorRef<HostCommand>> found) {
+    void found(Set<ActorRef<HostCommand>> found, long nowMicros) {
+        fleet.hostsAsked(nowMicros);
         hosts.introduce(found).forEach(this::introduce);
     }
 

@@ -36,7 +36,8 @@ final class Hosts {
     /** Also of hosts whose first report is still to come. */
     private final Map<ProcessId, HostUse> uses = new HashMap<>();
 
-    private final long settledAtMicros;
+    private final long patienceMicros;
+    private long settledAtMicros;
     private NodeSupply supply = NodeSupply.NONE;
     private Map<String, Double> largest = Map.of();
 
@@ -46,9 +47,15 @@ final class Hosts {
     private boolean complete;
     private @Nullable ProcessId controller;
 
-    /** @param settledAtMicros missing hosts are not waited for after this time */
-    Hosts(long settledAtMicros) {
-        this.settledAtMicros = settledAtMicros;
+    /** @param patienceMicros missing hosts are given up when none has been found or has reported for so long */
+    Hosts(long patienceMicros, long now) {
+        this.patienceMicros = patienceMicros;
+        keepWaiting(now);
+    }
+
+    /** Restarts the wait for missing hosts. A cold controller needs many seconds to read the inventories of a large cluster. */
+    void keepWaiting(long now) {
+        settledAtMicros = Micros.after(now, patienceMicros);
     }
 
     void expect(Set<ProcessId> processes) {

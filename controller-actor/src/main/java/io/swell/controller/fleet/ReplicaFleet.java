@@ -59,7 +59,7 @@ public final class ReplicaFleet {
     public record Question(ProcessId host, DeploymentId deployment) {}
 
     /**
-     * @param settle how long a new fleet waits for hosts that are expected but do not report
+     * @param settle how long a new fleet waits for the next of the expected hosts to report
      * @param suffixes returns a new suffix at each call, which no other controller uses: letters, digits and hyphens
      */
     public ReplicaFleet(
@@ -71,7 +71,7 @@ public final class ReplicaFleet {
         this.timing = FleetTiming.of(settings);
         this.random = random;
         this.latestMicros = nowMicros;
-        this.hosts = new Hosts(Micros.after(nowMicros, Micros.of(settle)));
+        this.hosts = new Hosts(Micros.of(settle), nowMicros);
         this.reconciler = new DeploymentReconciler(hosts, lines, timing, suffixes);
         reconciler.setStartOneFirst(settings.startOneFirst());
         this.observations = new Observations(this::state, reconciler, timing, attention);
@@ -278,6 +278,11 @@ public final class ReplicaFleet {
         settle();
     }
 
+    /** Hosts were asked for their inventories, and get the full time to answer. */
+    public void hostsAsked(long nowMicros) {
+        hosts.keepWaiting(nowMicros);
+    }
+
     /** Whether the process is a member that may run replicas. A report of any other may be the last one of a process that has left. */
     public boolean isHost(ProcessId process) {
         return hosts.isExpected(process);
@@ -317,6 +322,7 @@ public final class ReplicaFleet {
             touchAllIfLargestChanged();
         }
         if (hasJoined) {
+            hosts.keepWaiting(latestMicros);
             host.setJoined(latestMicros);
             quarantine.joined(host, hosts.members() == 1, latestMicros);
             retryOn(host);

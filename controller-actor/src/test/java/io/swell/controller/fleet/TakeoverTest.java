@@ -59,6 +59,36 @@ final class TakeoverTest {
     }
 
     @Test
+    void keepsWaitingWhileInventoriesArrive() {
+        takeOverFrom(4);
+        scene.seconds(8).report(scene.host("a"));
+        assertThat(scene.seconds(8).plan()).isEmpty();
+
+        scene.report(scene.host("b"));
+        assertThat(scene.plan()).isEmpty();
+        assertThat(scene.running()).isEqualTo(4);
+    }
+
+    @Test
+    void theControllersOwnStartDoesNotCountAsWaiting() {
+        takeOverFrom(4);
+        scene.seconds(30);
+        scene.fleet.hostsAsked(scene.now);
+        scene.seconds(9).plan();
+
+        assertThat(scene.fleet.isComplete()).isFalse();
+    }
+
+    @Test
+    void repeatedReportsOfOneHostDoNotProlongTheWaitForAnother() {
+        takeOverFrom(4);
+        scene.report(scene.host("a"));
+        scene.seconds(8).report(scene.host("a"));
+
+        assertThat(scene.seconds(2).plan()).hasSize(2);
+    }
+
+    @Test
     void doesNotWaitForAHostThatHasLeft() {
         takeOverFrom(4);
         scene.report(scene.host("a"));
