@@ -90,6 +90,10 @@ public final class DeploymentSlots {
      * @param mayChange false while the concurrency is limited or tested in another way
      */
     public void watch(Totals now, boolean mayChange) {
+        if (measured == null && use.calls() == 0) {
+            last = null; // nothing to learn, as for most deployments of a large cluster
+            return;
+        }
         Totals before = last;
         if (before == null
                 || (before.working() == 0
@@ -105,7 +109,7 @@ public final class DeploymentSlots {
             }
             passedOverSeconds = window.hasQueue() && !isFull(now) ? passedOverSeconds + window.seconds() : 0;
             if (measured != null && now.replicas() > 0) {
-                measure(measured, window, now, mayChange);
+                measure(measured, evenedOut(window, before, now), now, mayChange);
                 // The slots are at work on the queue as long as that would be gone within half a minute.
                 clearsQueue &=
                         before.queued() > 0 && (before.queued() - now.queued()) * 30 > now.queued() * window.seconds();
@@ -116,6 +120,24 @@ public final class DeploymentSlots {
                 && canMeasure()
                 && passedOverSeconds < REPORT_SECONDS
                 && measured.isUnsettled();
+    }
+
+    /**
+     * Handles report only when a call begins or ends, so the time of long calls arrives in lumps, which would look like more calls than
+     * slots. While most calls outlast a window, their number at its two ends is the better measure.
+     */
+    private static Window evenedOut(Window window, Totals from, Totals to) {
+        if (2 * (window.answers() + window.failures()) >= from.working()) {
+            return window;
+        }
+        return new Window(
+                window.seconds(),
+                window.arrivals(),
+                window.answers(),
+                window.failures(),
+                window.seconds() * (from.queued() + to.queued()) / 2,
+                window.seconds() * (from.working() + to.working()) / 2,
+                window.isSaturated());
     }
 
     private boolean isFull(Totals now) {

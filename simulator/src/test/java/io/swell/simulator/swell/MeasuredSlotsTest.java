@@ -172,13 +172,22 @@ class MeasuredSlotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000"})
+    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000", "20, 3, 4000"})
     void aLockThatIsSaturatedFromTheFirstSecondIsServedAsWithTheDefault(int callers, double hold, int calls) {
         Trace trace = callers(callers, calls, 0.002, hold).lasting(600);
         Outcome auto = onNodes("auto", trace, LOCK).calls();
         Outcome five = onNodes("5", trace, LOCK).calls();
 
         assertThat(auto.violationRate()).isLessThan(1.1 * five.violationRate() + 0.005);
+        assertThat(auto.waitP50()).isLessThan(five.waitP50() + hold);
+    }
+
+    @Test
+    void callsThatWaitForACpuInTheirSlotsGetAReserve() {
+        Trace waves = open(30_000, at -> 12 - 11 * Math.cos(at / 600), 0.6, at -> 0.6);
+
+        assertThat(onNodes("auto", waves, Backend.UNLIMITED).calls().violationRate())
+                .isLessThan(0.01);
     }
 
     static Stream<Named<Trace>> healthyLoads() {
