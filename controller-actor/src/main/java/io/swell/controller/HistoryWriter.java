@@ -3,6 +3,7 @@ package io.swell.controller;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.eventstream.EventStream;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -175,12 +176,13 @@ final class HistoryWriter {
     private void addIfChanged(Published last, long nowMicros, List<DeploymentSample> changed) {
         DeploymentLoad load = last.load;
         ReplicaCounts replicas = fleet.counts(last.deployment);
-        DeploymentSlots slots = autoscaler.of(last.deployment).slots();
+        DeploymentScaler scaler = autoscaler.of(last.deployment);
+        DeploymentSlots slots = scaler.slots();
         Requests requests = counted(load);
         Levels levels = new Levels(
                 load.ongoing(),
                 load.queued(),
-                autoscaler.target(last.deployment),
+                scaler.target(),
                 replicas.running(),
                 replicas.starting(),
                 replicas.draining(),

@@ -38,8 +38,11 @@ final class HistoryRing implements StepSink {
 
     @Override
     public void add(Measure measure, long atMillis, double amount) {
+        if (amount == 0) {
+            return;
+        }
         long step = atMillis / stepMillis;
-        if (amount != 0 && reach(step)) {
+        if (reach(step)) {
             amounts[cell(step) + measure.place()] += (float) amount;
         }
     }
