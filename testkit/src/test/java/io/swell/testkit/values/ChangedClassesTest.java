@@ -86,7 +86,8 @@ class ChangedClassesTest {
     /** Leaves out classes, and the order of elements, which a declared set may change. */
     private static String meaningOf(@Nullable Object value) {
         if (value instanceof Float || value instanceof Double) {
-            return new BigDecimal(((Number) value).doubleValue()).toPlainString();
+            double number = ((Number) value).doubleValue();
+            return Double.isFinite(number) ? new BigDecimal(number).toPlainString() : value.toString();
         } else if (value instanceof java.sql.Timestamp time) {
             return time.toInstant().toString();
         } else if (value instanceof Calendar calendar) {
