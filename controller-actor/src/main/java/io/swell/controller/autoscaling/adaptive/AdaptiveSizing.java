@@ -207,8 +207,9 @@ public final class AdaptiveSizing {
         String size = inReplicas
                 ? String.format(
                         Locale.ROOT,
-                        "%.1f busy replicas, the %s%s",
-                        level / sizing.slots(),
+                        "%s%.1f busy replicas, the %s%s",
+                        level < 0.05 * sizing.slots() ? "under " : "",
+                        Math.max(0.1, level / sizing.slots()),
                         basis,
                         reserve > 0 ? " plus a reserve" : "")
                 : String.format(
