@@ -1,3 +1,3 @@
 swell.deployments.reports:
-  max-ongoing-requests: 4
+  max-ongoing-requests: 4   # with auto, a few calls would never need a second pod
   autoscaling: { policy: ongoing-requests, target-ongoing-requests: 3, max-replicas: 3, downscale-delay: 1m }
