@@ -2,6 +2,7 @@ package io.swell.testsupport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,9 @@ public final class ForkedJvmCommand {
 
     private static final List<String> SMALL = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+    /** Saves CPU time. Only Linux has it, so CI gives it to the tests, which pass it on. */
+    private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
+
     private final String main;
     private final List<String> arguments;
     private final List<String> jvmFlags = new ArrayList<>(SMALL);
@@ -23,6 +27,9 @@ public final class ForkedJvmCommand {
     ForkedJvmCommand(String main, List<String> arguments) {
         this.main = main;
         this.arguments = arguments;
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(HUGE_PAGES)) {
+            jvmFlags.add(HUGE_PAGES);
+        }
         if (Runtime.version().feature() >= 24) {
             jvmFlags.add("--sun-misc-unsafe-memory-access=allow"); // Akka's and Scala's use of it would be warned about
         }
