@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.input.DurationText;
 import java.math.BigDecimal;
@@ -25,6 +26,7 @@ final class BacklogPolicy implements WatchingPolicy {
     private static final long INTERVAL_MICROS = 1_000_000;
 
     private @Nullable JobRates rates;
+    private @Nullable DeploymentSlots replicaSlots;
     private Duration drainWithin = USUAL_DRAIN_TIME;
     private double waiting;
     private double running;
@@ -34,17 +36,23 @@ final class BacklogPolicy implements WatchingPolicy {
     private double busySlots;
     private long dueMicros = Long.MAX_VALUE;
 
+    void weighBy(DeploymentSlots known) {
+        replicaSlots = known;
+    }
+
     @Override
     public void watch(AutoscalingContext context) {
         if (rates == null) {
             rates = new JobRates(context);
         }
-        rates.watch(context);
+        // Slots that auto has yet to add run no jobs. Counted as busy, they would make each job seem longer.
+        int slotsEach = replicaSlots != null && replicaSlots.clearsQueue() ? replicaSlots.present() : context.slots();
+        slots = (double) context.running() * slotsEach;
+        rates.watch(context, slots);
         BacklogConfig config = context.config().backlog();
         drainWithin = config.drainWithin().orElse(USUAL_DRAIN_TIME);
         waiting = context.liveQueued();
         running = context.liveOngoing() - waiting;
-        slots = (double) context.running() * context.slots();
         serviceTime = rates.serviceTime(seconds(config.serviceTime()));
         arrivalRate = rates.arrivalRate();
         busySlots = rates.busySlots();

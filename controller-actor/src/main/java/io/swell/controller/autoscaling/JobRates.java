@@ -40,7 +40,8 @@ final class JobRates {
         this.arrivalsBeforePart = first.counts().arrivals();
     }
 
-    void watch(AutoscalingContext context) {
+    /** @param slots of all running replicas */
+    void watch(AutoscalingContext context, double slots) {
         double seconds = (context.nowMicros() - lastMicros) / 1e6;
         long ended = context.counts().ends() - lastEnds;
         lastMicros = context.nowMicros();
@@ -52,7 +53,6 @@ final class JobRates {
         // While plenty of jobs wait, a free slot is one that polls or that the queue cannot fill: it is no spare
         // capacity.
         double running = context.liveOngoing() - context.liveQueued();
-        double slots = (double) context.running() * context.slots();
         boolean isSaturated = context.liveQueued() > slots && (running > 0 || ended > 0);
         busySlots = isSaturated ? Math.max(running, slots) : running;
     }

@@ -6,6 +6,8 @@ import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.load.RequestCounts;
+import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentText;
@@ -22,6 +24,7 @@ class BacklogPolicyTest {
         final DeploymentScaler scaler;
         final int serviceSeconds;
         final Queue<Integer> endTimes = new ArrayDeque<>();
+        int slots = 4;
         int now;
         int waiting;
         int peak;
@@ -51,7 +54,7 @@ class BacklogPolicyTest {
                 for (; !endTimes.isEmpty() && endTimes.element() <= now; ends++) {
                     endTimes.remove();
                 }
-                for (; waiting > 0 && endTimes.size() < 4 * scaler.target(); waiting--) {
+                for (; waiting > 0 && endTimes.size() < slots * scaler.target(); waiting--) {
                     endTimes.add(now + serviceSeconds);
                 }
                 scaler.decide(new Observation(
@@ -92,6 +95,18 @@ class BacklogPolicyTest {
         assertThat(queue.play(drainSeconds / 2 + 20, 0).waiting).isZero();
         assertThat(queue.play(200, 0).scaler.target()).isZero();
         assertThat(queue.scaler.dueMicros()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void addsNoReplicaForABacklogThatGrowingSlotsWillClear() {
+        PlayedQueue queue = new PlayedQueue(60, 1);
+        queue.scaler.resize(new SlotConfig(200, true, 1));
+        queue.scaler.slots().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), true);
+        queue.slots = queue.scaler.slots().present();
+
+        assertThat(queue.play(1, 3_000).play(30, 0).peak)
+                .as("50 slots are needed")
+                .isOne();
     }
 
     @Test
