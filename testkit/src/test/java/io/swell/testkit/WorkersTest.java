@@ -7,16 +7,20 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.recording.RecordingReader;
 import io.swell.worker.Backlog;
 import io.swell.worker.JobQueue;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.ScaleTarget;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -49,6 +53,7 @@ class WorkersTest {
             swell.deployments {
               busy = ${quick}
               away = ${quick}
+              computing { max-ongoing-requests = auto, resources.cpu = 0.25, replicas = 1 }
               stalled = ${quick} { autoscaling.max-replicas = 20 }
               bounded = ${quick} {
                 resources.cpu = 0.01
@@ -140,8 +145,10 @@ class WorkersTest {
     private static final MemoryQueue AWAY = new MemoryQueue();
     private static final MemoryQueue BOUNDED = new MemoryQueue();
     private static final MemoryQueue STALLED = new MemoryQueue();
+    private static final MemoryQueue COMPUTING = new MemoryQueue();
     private static final SwellTestKit KIT =
             SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> BUSY.worker())
+                    .worker("computing", replica -> QueueWorker.of(COMPUTING, WorkersTest::compute))
                     .worker("away", replica -> AWAY.worker())
                     .worker("stalled", replica -> STALLED.worker())
                     .worker("bounded", replica -> BOUNDED.worker()));
@@ -283,6 +290,27 @@ class WorkersTest {
         awaitStatus("watched", status -> status.reason()
                 .startsWith("holds 3: recommend-only is on; otherwise it would hold 6"));
         assertThat(ordered).isEmpty();
+    }
+
+    @Test
+    void autoGivesOneSlotToAWorkerThatOnlyComputes() {
+        COMPUTING.waiting.addAll(Collections.nCopies(10_000, 50));
+        try {
+            awaitStatus("computing", status -> status.performance()
+                    .flatMap(Performance::sizing)
+                    .filter(sizing -> sizing.slots() == 1)
+                    .isPresent());
+        } finally {
+            COMPUTING.waiting.clear();
+        }
+    }
+
+    private static void compute(int millis) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long endNanos = threads.getCurrentThreadCpuTime() + millis * 1_000_000L;
+        while (threads.getCurrentThreadCpuTime() < endNanos) {
+            Thread.onSpinWait();
+        }
     }
 
     private static void awaitStatus(String name, Predicate<DeploymentStatus> wanted) {

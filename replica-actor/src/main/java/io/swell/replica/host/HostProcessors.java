@@ -40,6 +40,10 @@ final class HostProcessors {
         double calls;
         double borrowedCpu;
 
+        void add(ThreadGauge.Reading more) {
+            threads = threads.plus(more);
+        }
+
         double cpu() {
             return threads.cpu() + borrowedCpu;
         }
@@ -96,9 +100,10 @@ final class HostProcessors {
             double busySeconds = entry.gauge().takeBusySeconds();
             use.calls += busySeconds / seconds;
             use.borrowedCpu += entry.gauge().borrowed().takeSeconds(busySeconds) / seconds;
+            use.add(entry.gauge().jobThreads().read(seconds, isBusy));
         }
         dispatchers.forEachGauge((deployment, gauge) ->
-                uses.computeIfAbsent(deployment, first -> new Use()).threads = gauge.read(seconds, isBusy));
+                uses.computeIfAbsent(deployment, first -> new Use()).add(gauge.read(seconds, isBusy)));
         uses.entrySet()
                 .removeIf(each -> Math.max(each.getValue().cpu(), each.getValue().calls) < NEGLIGIBLE
                         && !guard.follows(each.getKey()));
@@ -110,8 +115,7 @@ final class HostProcessors {
             Map<DeploymentId, List<HostedEntry>> replicas, Map<DeploymentId, Use> uses, ProcessGauge.Reading whole) {
         JvmThreads.Reading threads = jvm.read();
         Map<DeploymentId, ThreadGauge.Reading> virtual = services.read(uses.keySet(), threads);
-        uses.forEach((deployment, use) ->
-                use.threads = use.threads.plus(virtual.getOrDefault(deployment, ThreadGauge.Reading.IDLE)));
+        uses.forEach((deployment, use) -> use.add(virtual.getOrDefault(deployment, ThreadGauge.Reading.IDLE)));
         double overhead = threads.overhead(
                 whole.cpu(),
                 uses.values().stream().mapToDouble(Use::cpu).sum(),
@@ -123,6 +127,7 @@ final class HostProcessors {
                     deployment,
                     entries.size(),
                     entries.stream()
+                            .filter(entry -> entry.gauge().obeysLimits())
                             .mapToInt(entry -> entry.spec().maxOngoingRequests())
                             .sum(),
                     entries.stream()

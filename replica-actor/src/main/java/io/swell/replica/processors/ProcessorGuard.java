@@ -41,7 +41,7 @@ public final class ProcessorGuard {
     /**
      * One deployment on this host.
      *
-     * @param slots of all its replicas
+     * @param slots of all its replicas; 0 if they cannot be limited
      * @param measuredSlots of each, with {@code max-ongoing-requests = auto}; otherwise 0
      * @param ongoing requests in them, on average
      * @param declared its replicas' share of the processors that the host offers, from 0 to 1
@@ -124,7 +124,7 @@ public final class ProcessorGuard {
             its.measuredSlots = tenant.measuredSlots();
             boolean isBystander = isBystander(tenant, process);
             its.starved.observe(isStarved(tenant, process));
-            if (its.limit > 0 || (culprits.contains(tenant) && !isBystander)) {
+            if (its.limit > 0 || (culprits.contains(tenant) && !isBystander && tenant.slots() > 0)) {
                 its.limit = nextLimit(its.limit, tenant, computes && !isBystander ? aim : Double.POSITIVE_INFINITY);
             }
             next.put(tenant.deployment(), its);

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the threads of one deployment: how long they ran, and how long they waited for a processor. Linux counts that
+ * Measures the threads of one deployment or replica: how long they ran, and how long they waited for a processor. Linux counts that
  * wait, whether the cause is this process, another one or a container's limit. Elsewhere it is estimated from the threads
  * that are runnable. Threads register themselves; one other thread reads.
  */
@@ -52,7 +52,18 @@ public final class ThreadGauge {
         final @Nullable Path schedstat = ownSchedstat();
         long cpuNanos;
         long waitedNanos;
+
+        /** Used only by the thread itself. */
+        @Nullable
+        ThreadGauge adopter;
     }
+
+    private static final ThreadLocal<Measured> ADOPTED = ThreadLocal.withInitial(() -> {
+        Measured own = new Measured();
+        own.cpuNanos = THREADS.getCurrentThreadCpuTime();
+        own.waitedNanos = UNKNOWN;
+        return own;
+    });
 
     private final Set<Measured> threads = ConcurrentHashMap.newKeySet();
 
@@ -67,6 +78,21 @@ public final class ThreadGauge {
                 threads.remove(own);
             }
         });
+    }
+
+    /** Measures the calling thread from now on, until it ends or another gauge adopts it. A virtual thread cannot be measured. */
+    public void adoptThisThread() {
+        if (!THREADS.isThreadCpuTimeSupported() || VirtualThreads.isVirtual(Thread.currentThread())) {
+            return;
+        }
+        Measured own = ADOPTED.get();
+        if (own.adopter != this) {
+            if (own.adopter != null) {
+                own.adopter.threads.remove(own);
+            }
+            own.adopter = this;
+            threads.add(own);
+        }
     }
 
     /** What its present threads have allocated so far, garbage included. */
@@ -99,6 +125,7 @@ public final class ThreadGauge {
         if (threads.isEmpty() || !THREADS.isThreadCpuTimeSupported()) {
             return Reading.IDLE;
         }
+        threads.removeIf(each -> !each.thread.isAlive());
         long cpuNanos = 0;
         List<Measured> ran = new ArrayList<>();
         for (Measured each : threads) {

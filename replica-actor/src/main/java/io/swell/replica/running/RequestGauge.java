@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.processors.BorrowedThreads;
+import io.swell.replica.processors.ThreadGauge;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -25,8 +26,10 @@ public final class RequestGauge {
     private final CallingThread thread = new CallingThread();
     private final AtomicLong ended = new AtomicLong();
     private final BorrowedThreads borrowed = new BorrowedThreads();
+    private final ThreadGauge jobThreads = new ThreadGauge();
     private volatile int ongoing;
     private volatile int allowed = Integer.MAX_VALUE;
+    private volatile boolean obeysLimits = true;
     private volatile int measuredSlots;
     private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
@@ -83,6 +86,20 @@ public final class RequestGauge {
 
     public BorrowedThreads borrowed() {
         return borrowed;
+    }
+
+    /** The threads that run a worker's jobs outside of the deployment's dispatcher. */
+    public ThreadGauge jobThreads() {
+        return jobThreads;
+    }
+
+    /** For a replica whose jobs a library starts, so that {@link #allowed} has no effect. */
+    public void ignoreLimits() {
+        obeysLimits = false;
+    }
+
+    public boolean obeysLimits() {
+        return obeysLimits;
     }
 
     public int ongoing() {

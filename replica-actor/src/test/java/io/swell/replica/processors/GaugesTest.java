@@ -45,9 +45,7 @@ class GaugesTest {
         try {
             for (int i = 0; i < threads; i++) {
                 pool.execute(() -> {
-                    while (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() < 50_000_000) {
-                        Thread.onSpinWait();
-                    }
+                    computeUntil(50);
                     done.countDown();
                 });
             }
@@ -60,6 +58,33 @@ class GaugesTest {
             assertThat(gauge.read(1, false).cpu()).isLessThan(first.cpu());
         } finally {
             pool.shutdownNow();
+        }
+    }
+
+    @Test
+    void anAdoptedThreadCountsOnlyForItsLatestGaugeAndWithoutItsPast() throws Exception {
+        ThreadGauge first = new ThreadGauge();
+        ThreadGauge second = new ThreadGauge();
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try {
+            thread.submit(() -> {
+                        computeUntil(200);
+                        first.adoptThisThread();
+                        second.adoptThisThread();
+                        computeUntil(300);
+                    })
+                    .get();
+
+            assertThat(first.read(1, false).cpu()).isZero();
+            assertThat(second.read(1, false).cpu()).isStrictlyBetween(0.0, 0.3);
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
+    private static void computeUntil(long cpuMillis) {
+        while (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() < cpuMillis * 1_000_000) {
+            Thread.onSpinWait();
         }
     }
 }

@@ -46,6 +46,13 @@ class ProcessorGuardTest {
     }
 
     @Test
+    void claimsNoLimitForReplicasThatCannotObeyOne() {
+        observe(1, 2, new Tenant(HEAVY, 20, 0, 0, 100, 0.1, new ThreadGauge.Reading(1.9, 98)));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
+    @Test
     void whenTurnedOffItLimitsNothingAndStillReportsTheUse() {
         guard = new ProcessorGuard(false);
 

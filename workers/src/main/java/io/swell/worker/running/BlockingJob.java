@@ -31,6 +31,9 @@ final class BlockingJob<J> {
     /** Runs the task on this thread, and returns why it failed; null if the job is done. */
     @Nullable
     Throwable run(QueueWorker.TaskWithContext<J> task) {
+        if (context instanceof RunningJob<?> running) {
+            running.measureThisThread();
+        }
         context.onAbandoned(this::onAbandoned);
         Throwable failure = enter() ? context.<@Nullable Throwable>within(() -> attempt(task)) : null;
         return leave(failure);

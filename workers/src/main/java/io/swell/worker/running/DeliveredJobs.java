@@ -41,6 +41,7 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
         this.site = site;
         this.meter = meter;
         this.slots = JobSlots.ofLibrary(site, meter);
+        site.gauge().ignoreLimits();
         stopped.minimalCompletionStage().thenRun(site.whenIdle());
     }
 
@@ -87,6 +88,7 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
     public <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
         recovered();
         RunningJob<Thread> running = slots.begin(Thread.currentThread());
+        running.measureThisThread();
         Throwable failure = null;
         try {
             return running.run(job);

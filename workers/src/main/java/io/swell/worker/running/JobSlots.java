@@ -89,7 +89,12 @@ final class JobSlots<J> {
     synchronized RunningJob<J> begin(J job) {
         Optional<Duration> timeout = timeoutOf(job);
         Tracing.Step step = tracing.job(site.replica(), CallContext.random(), () -> nameOf(job));
-        RunningJob<J> begun = new RunningJob<>(job, site.replica(), step, timeout.orElse(UNLIMITED));
+        RunningJob<J> begun = new RunningJob<>(
+                job,
+                site.replica(),
+                step,
+                timeout.orElse(UNLIMITED),
+                site.gauge().jobThreads());
         running.add(begun);
         meter.begun();
         measure();

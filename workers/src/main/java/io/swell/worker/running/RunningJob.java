@@ -1,5 +1,6 @@
 package io.swell.worker.running;
 
+import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.running.WorkContext;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -14,13 +15,20 @@ final class RunningJob<J> extends WorkContext {
 
     private final J job;
     private final Duration timeout;
+    private final ThreadGauge threads;
     private volatile boolean isLost;
     private volatile boolean isReleased;
 
-    RunningJob(J job, ReplicaId replica, Tracing.Step step, Duration timeout) {
+    RunningJob(J job, ReplicaId replica, Tracing.Step step, Duration timeout, ThreadGauge threads) {
         super(replica, step, System::nanoTime, System.nanoTime(), timeout);
         this.job = job;
         this.timeout = timeout;
+        this.threads = threads;
+    }
+
+    /** Charges the job's replica with the CPU time of the calling thread. */
+    void measureThisThread() {
+        threads.adoptThisThread();
     }
 
     J job() {

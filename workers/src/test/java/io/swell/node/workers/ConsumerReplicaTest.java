@@ -24,6 +24,7 @@ import io.swell.worker.QueueConsumer;
 import io.swell.worker.running.DeliveredJobs;
 import io.swell.worker.running.JobMeter;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -70,6 +71,14 @@ class ConsumerReplicaTest {
     void aBatchHasOneSlotAndCountsByItsMessages() throws Exception {
         assertThat(jobs.run(7, gauge::ongoing)).isOne();
         assertThat(counted).hasValue(7);
+    }
+
+    @Test
+    void theLibrarysThreadIsMeasuredButNotLimited() throws Exception {
+        jobs.run(1, () -> BigInteger.TEN.pow(200_000));
+
+        assertThat(gauge.jobThreads().read(1, false).cpu()).isPositive();
+        assertThat(gauge.obeysLimits()).isFalse();
     }
 
     @Test
