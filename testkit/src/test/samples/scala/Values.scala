@@ -22,6 +22,26 @@ case class Line(sku: Sku, count: Long) {
   @transient lazy val label: String = sku.text + count
 }
 
+object Day extends Enumeration {
+  val Mon = Value
+  val Tue = Value(7, "Tuesday")
+}
+object Coin extends Enumeration {
+  case class Kind(cents: Int) extends super.Val
+  val Dime = Kind(10)
+}
+object Twins extends Enumeration {
+  val First, Second = Value("twin")
+}
+class AmbiguousName {
+  val twins: List[Twins.Value] = List(Twins.First, Twins.Second)
+}
+/** Its name is as long as that of `Day`. */
+object Job {
+  System.setProperty("samples.Job", "initialized")
+}
+case class Shift(day: Day.Value)
+
 case class Tag(text: String)
 case class Post(tags: List[Tag], private val due: Option[Tree[Long]])
 
@@ -56,6 +76,18 @@ class Whole {
   val others: List[Any] = List((), Symbol("s"), BigInt(7).pow(40), BigDecimal("1.50"), 90.minutes, Duration.Inf, scala.util.Success(1))
   val post: Post = Post(List(Tag("new")), Some(Branch(1L, Leaf)))
   val mode: BigDecimal.RoundingMode.Value = BigDecimal.RoundingMode.HALF_UP
+}
+
+class Enumerations {
+  val byDay: Map[Day.Value, Option[Day.Value]] = Map(Day.Mon -> Some(Day.Tue))
+  val days: Day.ValueSet = Day.ValueSet(Day.Tue)
+  val allDays: Set[Day.Value] = Day.values
+  val noDays: Day.ValueSet = Day.ValueSet.empty
+  val byValueOrdering: SortedSet[Day.Value] = SortedSet(Day.Tue, Day.Mon)(Day.ValueOrdering.reverse)
+  val sortedDays: SortedSet[Day.Value] = SortedSet(Day.Tue, Day.Mon)
+  val coin: Coin.Value = Coin.Dime
+  val coinWithCents: Coin.Kind = Coin.Dime
+  val shift: Shift = Shift(Day.Tue)
 }
 
 /** They arrive with their elements in order, as another class. */

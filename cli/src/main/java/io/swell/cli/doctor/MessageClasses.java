@@ -56,7 +56,7 @@ public final class MessageClasses {
                 .flatMap(name -> load(name, loader).flatMap(MessageClasses::module).stream())
                 .forEach(mapper::registerModule);
         ValueCodecs codecs =
-                new ValueCodecs(mapper, new KnownClasses(mapper.getTypeFactory(), LibraryModules.present()));
+                new ValueCodecs(mapper, new KnownClasses(mapper.getTypeFactory(), LibraryModules.present(loader)));
         codecs.registerModulesOf(loader);
         return codecs;
     }

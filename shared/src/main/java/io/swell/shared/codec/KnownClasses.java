@@ -106,6 +106,7 @@ public final class KnownClasses {
             declare(type.getContentType());
         } else if (add(raw) && !isOfJava(raw)) {
             listedIn(raw).forEach(subclass -> declare(types.constructType(subclass)));
+            modules.forEach(module -> module.declaredWith(raw).forEach(this::add));
             Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream())
                     .forEach(parent -> parent.getBindings().getTypeParameters().forEach(this::declare));
             if (isOfApplication(raw)) {

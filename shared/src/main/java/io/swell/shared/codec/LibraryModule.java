@@ -62,6 +62,11 @@ public interface LibraryModule extends ValueModule {
         return List.of();
     }
 
+    /** Further classes that a process knows once it declares this one. */
+    default List<Class<?>> declaredWith(Class<?> type) {
+        return List.of();
+    }
+
     /** For a collection or option. */
     default Optional<Object> emptyOf(Class<?> type) {
         return Optional.empty();

@@ -8,6 +8,7 @@ import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.testsupport.CompiledSamples;
 import java.io.NotSerializableException;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -23,6 +24,17 @@ final class TwoSystems implements AfterAllCallback {
     private final ActorTestKit there = ActorTestKit.create();
     final PayloadFormat writer = PayloadFormat.get(here.system());
     final PayloadFormat reader = PayloadFormat.get(there.system());
+
+    /** Both systems get the class loader of these samples, as under Play or sbt. */
+    static TwoSystems with(CompiledSamples samples) {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(samples.loader());
+        try {
+            return new TwoSystems();
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
 
     /** As the result of a method. */
     Object send(Sample sample) throws NotSerializableException {

@@ -10,9 +10,15 @@ public final class LibraryModules {
 
     private LibraryModules() {}
 
-    public static List<LibraryModule> present() {
+    /** Creates them for an application with this class loader. */
+    public static List<LibraryModule> present(ClassLoader loader) {
         List<LibraryModule> all = new ArrayList<>(List.of(
-                new JdkModule(), new ScalaModule(), new ScalaCollections(), new KotlinModule(), new LombokModule()));
+                new JdkModule(),
+                new ScalaModule(),
+                new ScalaEnumerations(loader),
+                new ScalaCollections(),
+                new KotlinModule(),
+                new LombokModule()));
         if (KnownClasses.isPresent("javax.xml.namespace.QName")) {
             all.add(new XmlModule());
         }

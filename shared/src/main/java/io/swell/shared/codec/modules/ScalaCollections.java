@@ -107,6 +107,9 @@ final class ScalaCollections implements LibraryModule {
 
     /** The same class also sorts by any function that returns a {@code Comparable}, which is its field. */
     private static boolean requireNatural(Ordering<?> ordering) {
+        if (ordering.getClass().getEnclosingClass() == scala.Enumeration.class) {
+            return true;
+        }
         try {
             for (Field field : NATURAL.getClass().getDeclaredFields()) {
                 if (NATURAL.getClass().isInstance(ordering)

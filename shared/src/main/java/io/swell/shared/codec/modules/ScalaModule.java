@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import scala.Enumeration;
 import scala.Option;
 import scala.Product;
 import scala.Symbol;
@@ -34,7 +33,7 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.math.BigInt;
 import scala.runtime.BoxedUnit;
 
-/** Sends the values of Scala 2.13 and 3 other than {@link ScalaCollections}. Options, most tuples and case classes go by their fields. */
+/** Sends the values of Scala 2.13 and 3 other than {@link ScalaCollections} and {@link ScalaEnumerations}. Options, most tuples and case classes go by their fields. */
 @SuppressWarnings({"unchecked", "rawtypes"}) // class literals have no type arguments
 final class ScalaModule implements LibraryModule {
 
@@ -124,11 +123,9 @@ final class ScalaModule implements LibraryModule {
         });
     }
 
-    /** No signature tells to which {@code Enumeration} a value belongs, so it keeps Jackson's form, which names that. */
     @Override
     public boolean replacesJackson(Class<?> type, Class<?> deserializer) {
-        return deserializer.getName().startsWith("com.fasterxml.jackson.module.scala.")
-                && !Enumeration.Value.class.isAssignableFrom(type);
+        return deserializer.getName().startsWith("com.fasterxml.jackson.module.scala.");
     }
 
     @Override

@@ -116,8 +116,8 @@ public final class PayloadFormat implements Extension {
 
     private final ExtendedActorSystem system;
     private final Serialization serialization;
-    private final KnownClasses known = new KnownClasses(TypeFactory.defaultInstance(), LibraryModules.present());
-    private final PayloadClasses classes = new PayloadClasses(known);
+    private final KnownClasses known;
+    private final PayloadClasses classes;
     private final ValueCodecs codecs;
     private final int maxSize;
     private final TypeCodec ofObject;
@@ -130,7 +130,10 @@ public final class PayloadFormat implements Extension {
     private volatile UnaryOperator<SourceRef<?>> arrivingRefs = UnaryOperator.identity();
 
     private PayloadFormat(ExtendedActorSystem system) {
+        ClassLoader loader = system.dynamicAccess().classLoader();
         this.system = system;
+        this.known = new KnownClasses(TypeFactory.defaultInstance(), LibraryModules.present(loader));
+        this.classes = new PayloadClasses(known);
         this.serialization = SerializationExtension.get(system);
         this.mapper = mapperOfFields(new CBORFactory())
                 .setDefaultTyping(classes.typing()
@@ -155,7 +158,7 @@ public final class PayloadFormat implements Extension {
                         .max()
                         .orElse(Long.MAX_VALUE));
         this.codecs = new ValueCodecs(mapper, known, maxSize);
-        codecs.registerModulesOf(system.dynamicAccess().classLoader());
+        codecs.registerModulesOf(loader);
         this.ofObject = codecs.of(Object.class);
         this.copiesLocalValues = config.hasPath(COPY_LOCAL) && config.getBoolean(COPY_LOCAL);
         this.any = declared(Object.class, "a value of a stream");
