@@ -72,7 +72,11 @@ public final class JsonMappers implements Extension {
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .registerModules(ExactNumbers.module(), BinaryJson.module(), ProtobufJson.module(classes));
+                .registerModules(
+                        ExactNumbers.module(),
+                        BinaryJson.module(),
+                        ProtobufJson.module(classes),
+                        EnumerationJson.module(classes));
         registerModulesOnClassPath(mapper);
         customizers.forEach(customizer -> customizer.accept(mapper));
         mapper.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
