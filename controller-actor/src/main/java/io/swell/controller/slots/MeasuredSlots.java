@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * reach   the least of: max-auto-requests, the slots that fill the CPU, the ceiling
  * slots   begin at 5, and grow to four times the concurrency of a replica, within the reach
  * trial   of more slots when they are full; of fewer when calls have long taken twice their usual time
- * ceiling throughput × usual time and a margin, once a trial has shown that calls wait for each other
+ * ceiling throughput × usual time and a margin, once a trial has shown that calls wait for each other;
+ *         rises while calls keep their speed, and returns to the {@link Knee} when they slow down
  * </pre>
  */
 final class MeasuredSlots {
@@ -38,7 +39,7 @@ final class MeasuredSlots {
 
     private static final double LONGEST_PAUSE_SECONDS = 3_600;
 
-    /** A ceiling rises by the margin once calls have used half of it for so long at their usual speed, or after 16 times as long in any case. */
+    /** A ceiling rises by the margin once calls have nearly filled it for so long at their usual speed, or after 16 times as long in any case. */
     private static final double CALM_SECONDS = 300;
 
     /** Share of the heap that calls may fill. */
@@ -46,6 +47,7 @@ final class MeasuredSlots {
 
     private final int bound;
     private final UsualTime usual = new UsualTime();
+    private final Knee knee = new Knee();
     private int slots;
     private int byCpu = Integer.MAX_VALUE;
     private int ceiling = NO_CEILING;
@@ -149,6 +151,11 @@ final class MeasuredSlots {
     private void judge(int replicas, double growth, boolean hasColdCalls) {
         double concurrency = window.atOnce() / replicas;
         double slowdown = usual.observe(window);
+        knee.observe(window, replicas, usual.seconds());
+        if (!hasColdCalls && isBeyondKnee(concurrency, slowdown)) {
+            moveCeiling(knee.slots());
+            return;
+        }
         boolean isSlow = slowdown > SLOW && !hasColdCalls;
         boolean isFull = window.isSaturated();
         slowSeconds = Math.max(0, isSlow ? slowSeconds + window.seconds() : slowSeconds - window.seconds());
@@ -164,10 +171,25 @@ final class MeasuredSlots {
             trial = new SlotTrial(window, slots, (int) (concurrency / 2), replicas);
             slowSeconds = 0;
         } else if (!isSlow) {
-            relaxCeiling(slowdown < MARGIN && concurrency > ceiling / 2.0);
+            if (!isFull) { // with full slots, contention would become the usual time, step by step
+                relaxCeiling(slowdown < MARGIN && concurrency > ceiling / MARGIN);
+            }
             int ample = (int) Math.min(reach(), growth * concurrency);
             slots = ample > MARGIN * slots || ample == reach() ? ample : slots;
         }
+    }
+
+    /**
+     * Whether contention that a trial has proved is back. A new trial would hardly end, since the policy adds replicas within seconds. It
+     * would later remove them again, as long as the ceiling promises more than a replica can serve.
+     */
+    private boolean isBeyondKnee(double concurrency, double slowdown) {
+        boolean isSlower = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
+        boolean hasFullThroughput = concurrency / slowdown > knee.calls() / MARGIN; // unlike with a slower dependency
+        return limit() == SlotLimit.CONTENTION
+                && isSlower
+                && hasFullThroughput
+                && Math.min(ceiling, concurrency) > Math.max(FIRST, knee.slots());
     }
 
     private void relaxCeiling(boolean seemsNeedless) {
@@ -212,12 +234,16 @@ final class MeasuredSlots {
     }
 
     private void setCeiling(double enough, boolean isForHeap) {
-        ceiling = (int) Math.max(FIRST, Math.ceil(enough));
+        moveCeiling(enough);
         isHeapCeiling = isForHeap;
-        calmSeconds = 0;
-        slots = reach();
         pauseSeconds = Math.max(FIRST_PAUSE_SECONDS, Math.min(LONGEST_PAUSE_SECONDS, 4 * pauseSeconds));
         pausedSeconds = 0;
+    }
+
+    private void moveCeiling(double enough) {
+        ceiling = (int) Math.max(FIRST, Math.ceil(enough));
+        calmSeconds = 0;
+        slots = reach();
     }
 
     private void removeCeiling() {

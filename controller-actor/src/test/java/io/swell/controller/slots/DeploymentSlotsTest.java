@@ -73,6 +73,17 @@ class DeploymentSlotsTest {
     }
 
     @Test
+    void aCeilingHoldsThroughADayOfFullSlotsAndEndsWithTheContention() {
+        connections = 16;
+        run(86_400);
+        assertThat(slots.reach()).isBetween(16, 24);
+
+        connections = Integer.MAX_VALUE;
+        run(3_700);
+        assertThat(slots.present()).isEqualTo(200);
+    }
+
+    @Test
     void onlyLongWaitsForACpuMakeCallsLate() {
         run(30);
         assertThat(slots.shareLateForCpu(0.1)).isZero();

@@ -164,6 +164,26 @@ class MeasuredSlotsTest {
     }
 
     @Test
+    void replicasWithAConnectionPoolAreNotRemovedAgainAndAgain() {
+        Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);
+
+        assertThat(onNodes("auto", open(30_000, at -> 25, 0.002, at -> 1), pool)
+                        .calls()
+                        .violationRate())
+                .isLessThan(0.01);
+    }
+
+    @Test
+    void hiccupsOfADependencyLeaveTheSlotsOfAConnectionPool() {
+        Trace trace = open(3_000, at -> at < 120 ? 110 : 30, 0.001, at -> at % 400 > 385 ? 0.6 : 0.2);
+
+        assertThat(slots("auto", trace, Backend.of(20)).subList(300, 2_900))
+                .filteredOn(each -> each < 20)
+                .as("seconds of trials")
+                .hasSizeLessThan(60);
+    }
+
+    @Test
     void slotsReturnWhenTheContentionHasEnded() {
         List<Integer> slots = slots("auto", callers(300, 150_000, 0.0005, 0.2), new Backend(10, 60));
 
