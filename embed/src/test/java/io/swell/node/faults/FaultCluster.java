@@ -41,6 +41,7 @@ final class FaultCluster implements AutoCloseable {
             FreePorts.several(MOST_NODES).stream().sorted().toList();
 
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<NodeProcess> ofPresentVersion = new ArrayList<>();
     private final NodeClassArchive archive = new NodeClassArchive();
     private int seedNodes;
     private List<String> nameFlags = List.of();
@@ -142,13 +143,17 @@ final class FaultCluster implements AutoCloseable {
                 .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
                 .through(hosts == null ? new String[0] : hosts.through(number));
-        if (classPath.equals(ForkedJvmCommand.testsClassPath())) {
+        boolean isPresent = classPath.equals(ForkedJvmCommand.testsClassPath());
+        if (isPresent) {
             archive.addTo(command);
             // On a busy machine each hand-over would take the full minute. The released version lacks this key.
             command.jvmFlags("-Dswell.replica-host.max-warm-up=5s");
         }
         NodeProcess node = new NodeProcess(name, address(number), command.start(name));
         nodes.add(node);
+        if (isPresent) {
+            ofPresentVersion.add(node);
+        }
         return node;
     }
 
@@ -178,12 +183,16 @@ final class FaultCluster implements AutoCloseable {
 
     /**
      * Waits until the controller has reports from all these nodes; only then does it spread replicas over all of them.
+     * Also waits until they are up. A joining node reports already, but has no vote and gets no state from a controller that leaves.
      */
     void awaitReporting(NodeProcess... nodesWithHandles) {
         for (NodeProcess node : nodesWithHandles) {
             nodesWithHandles[0].awaitStatus(
                     0, "status in which " + node.name() + " reports", LONG, status -> "reporting"
                             .equals(status.processes().get(node.address())));
+            if (ofPresentVersion.contains(node)) {
+                node.jvm().awaitLine(FaultNode.JOINED, LONG);
+            }
         }
     }
 

@@ -7,6 +7,10 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.receptionist.Receptionist;
+import akka.cluster.ClusterEvent.CurrentClusterState;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
@@ -42,6 +46,9 @@ import java.util.concurrent.locks.LockSupport;
 final class FaultNode {
 
     static final String DEPLOYMENT = "work";
+
+    /** Printed once, when all reachable members know that this node is up. */
+    static final String JOINED = "all members know this node";
 
     private static final String NAME = "fault.node";
     private static final Duration PULSE = Duration.ofMillis(200);
@@ -136,12 +143,28 @@ final class FaultNode {
     }
 
     private void printPulses() {
+        boolean hasJoined = false;
         while (!system.getWhenTerminated().toCompletableFuture().isDone()) {
+            if (!hasJoined && isKnownAsUp()) {
+                hasJoined = true;
+                System.out.println(JOINED);
+            }
             List<Status> status = status();
             new Line.Pulse(System.currentTimeMillis(), log.completed(), log.failed(), log.completedBy(), status)
                     .print();
             LockSupport.parkNanos(PULSE.toNanos());
         }
+    }
+
+    private boolean isKnownAsUp() {
+        Cluster cluster = Cluster.get(system);
+        boolean isKnown = cluster.selfMember().status().equals(MemberStatus.up());
+        CurrentClusterState state = cluster.state();
+        for (Member member : state.getMembers()) {
+            isKnown &= state.getSeenBy().contains(member.address())
+                    || state.getUnreachable().contains(member);
+        }
+        return isKnown;
     }
 
     private List<Status> status() {
