@@ -1,5 +1,7 @@
 package io.swell.testsupport;
 
+import io.swell.shared.config.AutoscalingConfig.MoreSettings;
+import io.swell.shared.protocol.ClusterStatus.MoreStatus;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
@@ -12,8 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** Makes a record of the components that a test cares about, so that a new component changes no test. */
 public final class RecordBuilder<R extends Record> {
 
-    private static final Map<Class<?>, Object> EMPTY =
-            Map.of(String.class, "", List.class, List.of(), Optional.class, Optional.empty());
+    private static final Map<Class<?>, Object> EMPTY = Map.of(
+            String.class,
+            "",
+            List.class,
+            List.of(),
+            Optional.class,
+            Optional.empty(),
+            MoreStatus.class,
+            MoreStatus.NONE,
+            MoreSettings.class,
+            MoreSettings.DEFAULT);
 
     private final Class<R> type;
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();

@@ -82,7 +82,8 @@ final class DeploymentStatuses {
                 scaler.queue().deadJobs().orElse(0),
                 performance(config, scaler.bottleneck(), nowMicros),
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
-                fleet.warming(config.id()));
+                fleet.warming(config.id()),
+                ClusterStatus.MoreStatus.NONE);
     }
 
     private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {

@@ -7,6 +7,7 @@ import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The autoscaling settings of a deployment.
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
  * @param overlays {@code schedule}, {@code recommend-only}, {@code fallback} and {@code stop-at-bottleneck}, which override decisions
  * @param downscaleToRecentPeak whether a downscale goes no further than to the most replicas wanted within its delay
  * @param backlog settings for workers and scale targets
+ * @param more all further settings
  */
 public record AutoscalingConfig(
         int minReplicas,
@@ -47,7 +49,8 @@ public record AutoscalingConfig(
         TargetTrackingConfig targetTracking,
         @JsonUnwrapped OverlayConfig overlays,
         boolean downscaleToRecentPeak,
-        BacklogConfig backlog) {
+        BacklogConfig backlog,
+        @JsonUnwrapped MoreSettings more) {
 
     /** Name of the default policy if {@code slo.wait} is set. */
     public static final String ADAPTIVE = "adaptive";
@@ -108,6 +111,48 @@ public record AutoscalingConfig(
                         "null",
                         "policy");
         overlays.within(minReplicas, maxReplicas, require).orThrow();
+    }
+
+    /** With the defaults of all further settings. */
+    public AutoscalingConfig(
+            int minReplicas,
+            OptionalInt initialReplicas,
+            int maxReplicas,
+            double targetOngoingRequests,
+            Duration lookBackPeriod,
+            Duration upscaleDelay,
+            Duration downscaleDelay,
+            Optional<Duration> downscaleToZeroDelay,
+            double upscalingFactor,
+            double downscalingFactor,
+            AggregationFunction aggregationFunction,
+            String policy,
+            ServiceLevelConfig slo,
+            PanicWindowConfig panicWindow,
+            TargetTrackingConfig targetTracking,
+            OverlayConfig overlays,
+            boolean downscaleToRecentPeak,
+            BacklogConfig backlog) {
+        this(
+                minReplicas,
+                initialReplicas,
+                maxReplicas,
+                targetOngoingRequests,
+                lookBackPeriod,
+                upscaleDelay,
+                downscaleDelay,
+                downscaleToZeroDelay,
+                upscalingFactor,
+                downscalingFactor,
+                aggregationFunction,
+                policy,
+                slo,
+                panicWindow,
+                targetTracking,
+                overlays,
+                downscaleToRecentPeak,
+                backlog,
+                MoreSettings.DEFAULT);
     }
 
     /** Settings without {@code backlog}, as tests of custom policies create them. */
@@ -269,7 +314,8 @@ public record AutoscalingConfig(
                 targetTracking,
                 others,
                 toRecentPeak,
-                backlog);
+                backlog,
+                more);
     }
 
     /** The default policy: {@code backlog} if it has a time to drain, {@code adaptive} if a waiting time is promised. */
@@ -307,6 +353,46 @@ public record AutoscalingConfig(
                 tracking,
                 overlays,
                 section.read("downscale-to-recent-peak", ValueType.TRUTH),
-                section.part(backlog, BacklogConfig.DEFAULT)));
+                section.part(backlog, BacklogConfig.DEFAULT),
+                MoreSettings.read(section)));
+    }
+
+    /**
+     * The further keys of {@code autoscaling}. A new component of {@link AutoscalingConfig} would need another constructor for
+     * existing programs. This class has no public constructor, so it can grow.
+     */
+    public static final class MoreSettings {
+
+        /** The values of {@code reference.conf}. */
+        public static final MoreSettings DEFAULT = new MoreSettings(new Keys());
+
+        /** An applied configuration saves each component under its name with hyphens, which must be its key. */
+        private record Keys() {}
+
+        @JsonUnwrapped
+        private final Keys keys;
+
+        private MoreSettings(Keys keys) {
+            this.keys = keys;
+        }
+
+        static MoreSettings read(ConfigSection autoscaling) {
+            return new MoreSettings(new Keys());
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof MoreSettings more && keys.equals(more.keys);
+        }
+
+        @Override
+        public int hashCode() {
+            return keys.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return keys.toString();
+        }
     }
 }

@@ -1,10 +1,14 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster at an instant, as the controller knows it.
@@ -53,7 +57,8 @@ public record ClusterStatus(
      * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
      * @param performance empty without requests in the last minute, and from a controller of version 0.2
      * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
-     * @param warming running replicas whose code is still slow; 0 from a controller of version 0.4
+     * @param warming running replicas whose code is still slow
+     * @param more all further fields; {@link MoreStatus#NONE} from a controller of version 0.5
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -78,7 +83,60 @@ public record ClusterStatus(
             long deadJobs,
             Optional<Performance> performance,
             boolean fixed,
-            int warming) {
+            int warming,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) MoreStatus more) {
+
+        /** Without further fields. */
+        public DeploymentStatus(
+                DeploymentId deployment,
+                int queued,
+                int ongoing,
+                double desired,
+                int target,
+                int starting,
+                int running,
+                int draining,
+                int pending,
+                List<String> hosts,
+                DirectoryCommand.Availability health,
+                String detail,
+                String policy,
+                Optional<OrderStatus> order,
+                String reason,
+                List<DecisionStatus> decisions,
+                boolean degraded,
+                Optional<AppliedStatus> applied,
+                Optional<Explanation> explanation,
+                long deadJobs,
+                Optional<Performance> performance,
+                boolean fixed,
+                int warming) {
+            this(
+                    deployment,
+                    queued,
+                    ongoing,
+                    desired,
+                    target,
+                    starting,
+                    running,
+                    draining,
+                    pending,
+                    hosts,
+                    health,
+                    detail,
+                    policy,
+                    order,
+                    reason,
+                    decisions,
+                    degraded,
+                    applied,
+                    explanation,
+                    deadJobs,
+                    performance,
+                    fixed,
+                    warming,
+                    MoreStatus.NONE);
+        }
 
         /** Without replicas that warm up. */
         public DeploymentStatus(
@@ -282,7 +340,49 @@ public record ClusterStatus(
                     deadJobs,
                     performance,
                     fixed,
-                    warming);
+                    warming,
+                    more);
+        }
+    }
+
+    /**
+     * The further fields of a {@link DeploymentStatus}. A new component of that record would need another constructor for
+     * existing programs. This class has no public constructor, so it can grow.
+     */
+    public static final class MoreStatus {
+
+        /** Every field is zero or empty. */
+        public static final MoreStatus NONE = new MoreStatus();
+
+        /** Each is a primitive or an {@code Optional}, since older controllers do not send it. */
+        private record Fields() {}
+
+        @JsonValue
+        private final Fields fields;
+
+        /** Jackson calls it if a message has no such fields. */
+        private MoreStatus() {
+            this(new Fields());
+        }
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        private MoreStatus(Fields fields) {
+            this.fields = fields;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof MoreStatus more && fields.equals(more.fields);
+        }
+
+        @Override
+        public int hashCode() {
+            return fields.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return fields.toString();
         }
     }
 

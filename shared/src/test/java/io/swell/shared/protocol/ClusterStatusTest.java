@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ClusterStatusTest {
 
     @Test
-    void readsAStatusOfTheFirstVersionWithoutExplanations() throws IOException {
+    void readsAStatusWithoutTheFieldsThatOlderVersionsLack() throws IOException {
         ActorTestKit kit = ActorTestKit.create();
         try {
             Serialization serialization = SerializationExtension.get(kit.system());
@@ -30,6 +30,7 @@ class ClusterStatusTest {
 
             assertThat(((ObjectNode) tree.findParent("deadJobs")).remove("deadJobs"))
                     .isNotNull();
+            assertThat(((ObjectNode) tree.findParent("more")).remove("more")).isNotNull();
 
             StatusPage arrived = (StatusPage) serialization
                     .deserialize(
@@ -41,6 +42,7 @@ class ClusterStatusTest {
             DeploymentStatus status = arrived.status().deployments().get(0);
             assertThat(status.explanation()).isEmpty();
             assertThat(status.deadJobs()).isZero();
+            assertThat(status.more()).isEqualTo(ClusterStatus.MoreStatus.NONE);
             assertThat(status.decisions().get(0).explanation()).isEmpty();
         } finally {
             kit.shutdownTestKit();
