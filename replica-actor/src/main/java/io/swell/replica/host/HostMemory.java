@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class HostMemory {
 
     /** The collection that was asked for has ended. */
-    record Measured(Collected heap) implements HostCommand.Local {}
+    record Measured(Collected heap) implements HostGauges.Message {}
 
     private static final Logger LOG = LoggerFactory.getLogger(HostMemory.class);
 

@@ -15,9 +15,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import io.swell.replica.factory.HandlerFactories;
-import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.processors.ProcessGauge;
-import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.FailedStarts;
 import io.swell.replica.running.ReplicaActor;
 import io.swell.replica.running.ReplicaLog;
@@ -28,7 +26,6 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.Failures;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HandlersChecked;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
 import io.swell.shared.protocol.HostCommand;
@@ -44,7 +41,6 @@ import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
-import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.transport.ServiceKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,8 +84,6 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
      */
     public record Measure(ProcessGauge process, Optional<Path> stateFolder) implements HostCommand.Local {}
 
-    private record CheckProcessors(HostProcessors processors) implements HostCommand.Local {}
-
     /** Time for interrupted code to clean up. */
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(5);
 
@@ -97,8 +91,6 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private static final Duration UNTIL_CALLS_STOP = Duration.ofSeconds(15);
 
     private enum Tick implements HostCommand.Local {
-        READ_METRICS,
-        CHECK_WARMTH,
         COUNT_REQUESTS,
         CALLS_HAVE_STOPPED,
         CONTROLLER_IS_SILENT,
@@ -124,13 +116,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final Departure departure = new Departure();
     private final PoolMember member;
     private final HostReports reports;
-    private final HostMetricsBook metrics;
     private final UserDispatchers dispatchers;
-    private final WarmUps warmUps;
+    private final HostGauges gauges;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
     private final Set<String> warnedOfValues = new HashSet<>();
-    private Optional<HostMemory> memory = Optional.empty();
     private ReplicaJournal journal;
     private long spawned;
     private CompletableFuture<Done> checks = CompletableFuture.completedFuture(Done.getInstance());
@@ -160,9 +150,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.journal = new ReplicaJournal(Optional.empty(), process);
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
-        this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
-        this.warmUps = new WarmUps(inventory, settings.maxWarmUp());
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
+        this.gauges = new HostGauges(context, timers, process, settings, inventory, dispatchers, link);
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
         context.spawn(LateRequests.create(context.getSelf().path()), "late-requests");
         context.getSystem().receptionist().tell(Receptionist.register(ServiceKeys.REPLICA_HOST, context.getSelf()));
@@ -173,7 +162,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private HostNode node() {
-        return member.toReport().with(memory.map(HostMemory::toReport), journal.previous());
+        return member.toReport().with(gauges.heapToReport(), journal.previous());
     }
 
     @Override
@@ -199,15 +188,12 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
-                .onMessage(HostMemory.Measured.class, this::onHeapMeasured)
-                .onMessage(CheckProcessors.class, this::onCheckProcessors)
+                .onMessage(HostGauges.Message.class, this::onGauges)
                 .onMessage(CallsInTransit.class, this::onCallsInTransit)
                 .onMessageEquals(Tick.CALLS_HAVE_STOPPED, this::onCallsHaveStopped)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
-                .onMessageEquals(Tick.READ_METRICS, this::onReadMetrics)
-                .onMessageEquals(Tick.CHECK_WARMTH, this::onCheckWarmth)
                 .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
                 .onMessageEquals(Tick.CONTROLLER_IS_SILENT, () -> departure.hasAnswer() ? this : drainByItself())
                 .onMessageEquals(Tick.REPLACEMENT_TIME_PASSED, this::drainByItself)
@@ -234,7 +220,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         log.controllerIntroduced(order.term());
         link.introduce(order.controller());
         reports.tellEverything();
-        metrics.everything().forEach(order.controller()::tell);
+        gauges.tellEverything();
         return this;
     }
 
@@ -246,8 +232,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             journal.starts(replica, order.spec().version());
-            memory.ifPresent(it -> it.starts(replica, order.spec().version()));
-            WarmUp warmUp = warmUps.of(order);
+            WarmUp warmUp = gauges.starts(order);
             RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {
                 warmUp.served(nanos);
                 listener.served(replica.deployment(), nanos);
@@ -257,9 +242,6 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());
             }
             inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge, warmUp));
-            if (!warmUp.isOver() && !timers.isTimerActive(Tick.CHECK_WARMTH)) {
-                timers.startTimerWithFixedDelay(Tick.CHECK_WARMTH, WarmUps.INTERVAL);
-            }
         }
         return reportChange(replica);
     }
@@ -274,14 +256,6 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         ReplicaActor.props(dispatchers.of(replica.deployment())));
         getContext().watch(ref);
         return ref;
-    }
-
-    private Behavior<HostCommand> onCheckWarmth() {
-        warmUps.check().forEach(reports::changed);
-        if (!warmUps.areUnderWay()) {
-            timers.cancel(Tick.CHECK_WARMTH);
-        }
-        return this;
     }
 
     private Behavior<HostCommand> onReconfigure(ReconfigureReplica order) {
@@ -485,9 +459,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onRecords(ReplicaNews.Records news) {
-        if (metrics.begin(news)) {
-            timers.startTimerWithFixedDelay(Tick.READ_METRICS, settings.reportInterval());
-        }
+        gauges.records(news);
         return this;
     }
 
@@ -515,41 +487,17 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onMeasure(Measure order) {
         journal = new ReplicaJournal(order.stateFolder(), process);
-        memory = HeapGauge.ofThisJvm().map(gauge -> new HostMemory(getContext(), gauge, dispatchers));
-        ServiceThreads services = ServiceThreads.get(getContext().getSystem());
-        timers.startTimerWithFixedDelay(
-                CheckProcessors.class,
-                new CheckProcessors(new HostProcessors(order.process(), inventory, dispatchers, services, settings)),
-                HostProcessors.INTERVAL);
+        gauges.measure(order.process());
         return this;
     }
 
-    private Behavior<HostCommand> onCheckProcessors(CheckProcessors due) {
-        HostUse use = due.processors()
-                .check()
-                .withHeapFill(memory.map(HostMemory::fill).orElse(0.0));
-        getContext().getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
-        List<ControllerCommand.HostMetrics> messages = metrics.used(use);
-        link.controller().ifPresent(controller -> messages.forEach(controller::tell));
-        if (memory.filter(HostMemory::check).isPresent()) {
-            reports.changed();
-        }
-        return this;
-    }
-
-    private Behavior<HostCommand> onHeapMeasured(HostMemory.Measured measured) {
-        memory.orElseThrow().take(measured);
-        reports.changed();
+    private Behavior<HostCommand> onGauges(HostGauges.Message message) {
+        gauges.receive(message, reports);
         return this;
     }
 
     private Behavior<HostCommand> onStopped() {
         journal.close();
-        return this;
-    }
-
-    private Behavior<HostCommand> onReadMetrics() {
-        link.controller().ifPresent(controller -> metrics.news().forEach(controller::tell));
         return this;
     }
 
@@ -598,7 +546,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         reports.changed(replica);
         Optional<HostedEntry> entry = inventory.find(replica).filter(HostedEntry::isLiving);
         listener.changed(replica, entry.map(HostedEntry::phase));
-        memory.ifPresent(it -> it.changed(replica, entry.map(HostedEntry::phase)));
+        gauges.changed(replica, entry.map(HostedEntry::phase));
         entry.ifPresentOrElse(it -> journal.changed(replica, it.phase(), it.version()), () -> journal.ended(replica));
         return this;
     }

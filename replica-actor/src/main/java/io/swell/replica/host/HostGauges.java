@@ -1,0 +1,140 @@
+package io.swell.replica.host;
+
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.replica.heap.HeapGauge;
+import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.processors.ServiceThreads;
+import io.swell.replica.running.ReplicaNews;
+import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.ControllerCommand.HostMetrics;
+import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.HostCommand.StartReplica;
+import io.swell.shared.protocol.hosts.HostHeap;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that a host measures: its heap, its CPU use, the warm-up of its code, and the metrics that its replicas record. It keeps
+ * the timers for these, and tells the controller what they find. Runs on the host's thread.
+ */
+final class HostGauges {
+
+    /** A message of the gauges to themselves, which the host passes to {@link #receive}. */
+    sealed interface Message extends HostCommand.Local permits Tick, CheckUse, HostMemory.Measured {}
+
+    private enum Tick implements Message {
+        READ_METRICS,
+        CHECK_WARMTH
+    }
+
+    private record CheckUse(HostProcessors processors) implements Message {}
+
+    private final ActorContext<HostCommand> context;
+    private final TimerScheduler<HostCommand> timers;
+    private final ReplicaHostSettings settings;
+    private final ReplicaInventory inventory;
+    private final UserDispatchers dispatchers;
+    private final ControllerLink link;
+    private final HostMetricsBook metrics;
+    private final WarmUps warmUps;
+    private Optional<HostMemory> memory = Optional.empty();
+
+    HostGauges(
+            ActorContext<HostCommand> context,
+            TimerScheduler<HostCommand> timers,
+            ProcessId process,
+            ReplicaHostSettings settings,
+            ReplicaInventory inventory,
+            UserDispatchers dispatchers,
+            ControllerLink link) {
+        this.context = context;
+        this.timers = timers;
+        this.settings = settings;
+        this.inventory = inventory;
+        this.dispatchers = dispatchers;
+        this.link = link;
+        this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
+        this.warmUps = new WarmUps(inventory, settings.maxWarmUp());
+    }
+
+    /** From now on heap and CPU use are measured too. */
+    void measure(ProcessGauge process) {
+        memory = HeapGauge.ofThisJvm().map(gauge -> new HostMemory(context, gauge, dispatchers));
+        ServiceThreads services = ServiceThreads.get(context.getSystem());
+        timers.startTimerWithFixedDelay(
+                CheckUse.class,
+                new CheckUse(new HostProcessors(process, inventory, dispatchers, services, settings)),
+                HostProcessors.INTERVAL);
+    }
+
+    /** To be called before the replica's code runs. Returns the warm-up that must count its calls. */
+    WarmUp starts(StartReplica order) {
+        memory.ifPresent(it -> it.starts(order.replica(), order.spec().version()));
+        WarmUp warmUp = warmUps.of(order);
+        if (!warmUp.isOver() && !timers.isTimerActive(Tick.CHECK_WARMTH)) {
+            timers.startTimerWithFixedDelay(Tick.CHECK_WARMTH, WarmUps.INTERVAL);
+        }
+        return warmUp;
+    }
+
+    /** @param phase empty if the replica has ended */
+    void changed(ReplicaId replica, Optional<ReplicaPhase> phase) {
+        memory.ifPresent(it -> it.changed(replica, phase));
+    }
+
+    void records(ReplicaNews.Records news) {
+        if (metrics.begin(news)) {
+            timers.startTimerWithFixedDelay(Tick.READ_METRICS, settings.reportInterval());
+        }
+    }
+
+    /** A new controller has no measurements. */
+    void tellEverything() {
+        tell(metrics.everything());
+    }
+
+    Optional<HostHeap> heapToReport() {
+        return memory.map(HostMemory::toReport);
+    }
+
+    /** @param reports is told what has changed, of the things that the host's reports carry */
+    void receive(Message message, HostReports reports) {
+        if (message instanceof CheckUse due) {
+            checkUse(due.processors(), reports);
+        } else if (message instanceof HostMemory.Measured measured) {
+            memory.orElseThrow().take(measured);
+            reports.changed();
+        } else if (message == Tick.CHECK_WARMTH) {
+            checkWarmth(reports);
+        } else if (message == Tick.READ_METRICS && link.controller().isPresent()) {
+            tell(metrics.news());
+        }
+    }
+
+    private void checkUse(HostProcessors processors, HostReports reports) {
+        HostUse use =
+                processors.check().withHeapFill(memory.map(HostMemory::fill).orElse(0.0));
+        context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
+        tell(metrics.used(use));
+        if (memory.filter(HostMemory::check).isPresent()) {
+            reports.changed();
+        }
+    }
+
+    private void checkWarmth(HostReports reports) {
+        warmUps.check().forEach(reports::changed);
+        if (!warmUps.areUnderWay()) {
+            timers.cancel(Tick.CHECK_WARMTH);
+        }
+    }
+
+    private void tell(List<HostMetrics> messages) {
+        link.controller().ifPresent(controller -> messages.forEach(controller::tell));
+    }
+}
