@@ -65,9 +65,10 @@ final class ReplicaMessages implements ReplicaSender {
             if (replica.path().address().hasLocalScope()) {
                 payload = format.local(call.content());
             } else {
-                payload = payload.encode(serialization, WireFormat.of(replica));
+                WireFormat.requireReadBy(replica);
+                payload = payload.encode(serialization);
                 bytes = payload.encodedSize() + call.context().bytes();
-                Optional<String> tooLarge = channel.whyTooLarge("request", bytes, WireFormat.of(replica));
+                Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {
                     HandleLog.unsendable(id, tooLarge.get());
                     return Optional.of(

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.JSerializer;
 import akka.serialization.SerializationExtension;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -97,7 +98,11 @@ class RemoteReplicaTest {
 
     @BeforeEach
     void route() {
-        String address = ActorRefResolver.get(there.system()).toSerializationFormat(replica.getRef());
+        routeTo(replica.getRef());
+    }
+
+    private void routeTo(ActorRef<ReplicaCommand> actor) {
+        String address = ActorRefResolver.get(there.system()).toSerializationFormat(actor);
         ActorRef<ReplicaCommand> far = ActorRefResolver.get(here.system()).resolveActorRef(address);
         RoutingLimits limits = new RoutingLimits(1, -1, Optional.empty());
         handle.tell(new RoutesChanged(new Routes(
@@ -109,6 +114,16 @@ class RemoteReplicaTest {
     void close() {
         here.shutdownTestKit();
         there.shutdownTestKit();
+    }
+
+    @Test
+    void aCallToAReplicaOfVersion04FailsWithTheCure() {
+        routeTo(there.spawn(Behaviors.ignore(), "echo+"));
+
+        handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
+
+        assertThat(caller.expectMessageClass(HandlerFailed.class).message())
+                .contains("cannot be sent: the node there@127.0.0.1:", "runs Swell 0.4", "upgrade all nodes to 0.5");
     }
 
     @Test
@@ -159,7 +174,8 @@ class RemoteReplicaTest {
     }
 
     private static Payload encodedBy(int serializer, String manifest) throws JsonProcessingException {
-        String json = "{\"serializerId\":%d,\"manifest\":\"%s\",\"bytes\":\"\"}".formatted(serializer, manifest);
+        String json =
+                "{\"serializerId\":%d,\"manifest\":\"%s\",\"bytes\":\"\",\"reads\":2}".formatted(serializer, manifest);
         return new ObjectMapper().readValue(json, Payload.class);
     }
 

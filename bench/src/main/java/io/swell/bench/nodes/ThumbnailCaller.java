@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** The controller and caller of {@link ColdNodes}. It uses only what version 0.4 has too. */
+/** The controller and caller of {@link ColdNodes}. It uses only what version 0.5 has too. */
 public final class ThumbnailCaller {
 
     private static final String CONFIGURATION =

@@ -86,8 +86,7 @@ public record NodeSetup(Config config, Optional<String> system) {
         Config artery = config.getConfig("akka.remote.artery");
         if (!artery.getStringList("large-message-destinations").contains(PayloadChannel.PATH)) {
             findings.add("requests and responses above " + artery.getString("advanced.maximum-frame-size")
-                    + " delay other messages, and cannot be sent between nodes if one has version 0.4:"
-                    + " add the settings of docs/integrate/existing-cluster.md");
+                    + " delay other messages: add the settings of docs/integrate/existing-cluster.md");
         }
         findings.addAll(poolFindings());
         httpFinding().ifPresent(findings::add);

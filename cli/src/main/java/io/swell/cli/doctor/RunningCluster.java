@@ -105,8 +105,7 @@ public final class RunningCluster {
         if (detail.contains("may leak: ")) {
             return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
         }
-        // A controller of 0.4 says "host".
-        return detail.contains("on no node") || detail.contains("on no host")
+        return detail.contains("on no node")
                 ? "add nodes with the role replica, or lower its resources"
                 : "correct its code or configuration; the nodes' logs have the first failure";
     }

@@ -109,7 +109,7 @@ class DoctorCommandTest {
         assertThat(findings(service))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("downing-provider-class"),
-                        line -> assertThat(line).contains("cannot be sent between nodes"),
+                        line -> assertThat(line).contains("delay other messages"),
                         line -> assertThat(line).contains("have 4 s to finish but may need 80 s"));
     }
 

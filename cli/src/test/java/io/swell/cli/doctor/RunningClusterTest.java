@@ -27,7 +27,7 @@ class RunningClusterTest {
                 {"differingNodes": ["node2:25520"], "deployments": [
                   {"name": "cart", "health": "healthy", "reason": "holds 1"},
                   {"name": "mail", "health": "healthy", "reason": "limited by the handler, which blocks its replica for 70 ms per request"},
-                  {"name": "rank", "health": "degraded", "reason": "holds 3", "detail": "2 replicas fit on no host"}]}
+                  {"name": "rank", "health": "degraded", "reason": "holds 3", "detail": "2 replicas fit on no node"}]}
                 """;
 
         assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))

@@ -20,7 +20,7 @@ public final class DeploymentSlots {
     /** Long calls cause no load reports. */
     private static final long LONGEST_WINDOW_MICROS = 2_500_000;
 
-    /** Within this time, hosts report their use unless they are of version 0.4, and callers use new slots. */
+    /** Within this time, hosts report their use, and callers use new slots. */
     private static final double REPORT_SECONDS = 5;
 
     /** Begins a saved state: "slo" and the number of its format. */

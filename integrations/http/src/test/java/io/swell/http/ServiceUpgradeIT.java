@@ -94,7 +94,6 @@ class ServiceUpgradeIT {
 
         String tenant();
 
-        /** Version 0.4 leaves these to Jackson. */
         default Foreign foreign(Foreign values) {
             return values;
         }

@@ -107,7 +107,7 @@
  * @property {PoolNode[]} nodes
  * @property {Usage} usage
  * @property {{stepSeconds: number, paid: number[], used: number[]}} timeline
- * @property {{version: string, revision: number}} [settings] absent with a controller of version 0.3
+ * @property {{version: string, revision: number}} [settings]
  * @property {Roll} [roll]
  */
 

@@ -98,9 +98,8 @@ public final class Answers {
         if (execute.replyTo().path().address().hasLocalScope()) {
             payload = format.local(response);
         } else {
-            payload = payload.encode(serialization, execute.request().senderFormat());
-            Optional<String> tooLarge = channel.whyTooLarge(
-                    "response", payload.encodedSize(), execute.request().senderFormat());
+            payload = payload.encode(serialization);
+            Optional<String> tooLarge = channel.whyTooLarge("response", payload.encodedSize());
             if (tooLarge.isPresent()) {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), inLine);
             }
@@ -135,9 +134,7 @@ public final class Answers {
                 ? Optional.empty()
                 : Optional.of(
                         wrapped instanceof Thrown.Described described
-                                ? described
-                                        .thrown()
-                                        .encode(serialization, execute.request().senderFormat())
+                                ? described.thrown().encode(serialization)
                                 : Thrown.of(failure));
         return channel.answer(
                 new RequestFailed(

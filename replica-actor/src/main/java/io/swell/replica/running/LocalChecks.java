@@ -5,7 +5,6 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
-import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
@@ -146,8 +145,7 @@ final class LocalChecks {
             if (!values.isEmpty()) {
                 channel.whyTooLarge(
                                 "message with " + values.get(0).name(),
-                                values.stream().mapToInt(CheckedValue::bytes).sum(),
-                                WireFormat.COMPACT)
+                                values.stream().mapToInt(CheckedValue::bytes).sum())
                         .ifPresent(why -> report(schedule, why));
             }
             return values;

@@ -15,7 +15,6 @@ record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
-        out.wire().beginList();
         writeAll(Arrays.asList((Object[]) value), elements, out);
         out.wire().endList();
         out.leave();

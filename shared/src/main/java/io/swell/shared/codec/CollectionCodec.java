@@ -73,7 +73,6 @@ final class CollectionCodec implements Codec {
             HibernateProxies.requireLoaded(value);
         }
         out.enter(value, ValueWriter.Created.AS_CONTAINER);
-        out.wire().beginList();
         Object given = null;
         if (kind.setting() != CollectionSetting.NONE) {
             given = settingOf(value);

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link ValueModule} that comes with Swell, for a language or library. Those have open-ended families of classes, so it is asked about
- * each class instead of registering all. The application's conversions take precedence. Only its defaults and empty values apply to
- * the format of version 0.4, which does not have its conversions. Thread-safe.
+ * each class instead of registering all. The application's conversions take precedence. Thread-safe.
  */
 public interface LibraryModule extends ValueModule {
 

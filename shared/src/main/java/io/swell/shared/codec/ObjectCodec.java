@@ -65,7 +65,7 @@ final class ObjectCodec implements Codec {
         Optional<Constructor<?>> plain = Creators.withoutParameters(raw);
         if (kind == null && hasTransient && plain.isPresent() && canBeFilled(raw)) {
             return new CollectionCodec(CollectionKind.filling(plain.get()), type, codecs);
-        } else if (hooks.needsReplacement() && codecs.isCompact()) {
+        } else if (hooks.needsReplacement()) {
             return hooks.replacement(codecs).codec(type, codecs);
         } else if (kind == null
                 ? hasState(base)
@@ -156,16 +156,14 @@ final class ObjectCodec implements Codec {
         if (elements != null) {
             requireSameSetting(value, elements);
             Kind kind = new Kind(elements.shape(), true, "", List.of());
-            out.wire().beginField(SentFields.ELEMENTS);
             out.beginKind(kind);
             out.enter(elements, Created.AS_CONTAINER);
-            out.wire().beginList();
             elements.writeEntries(value, out);
             out.wire().endList();
             out.leave();
             out.endKind(kind);
         }
-        out.endObject();
+        out.leave();
     }
 
     /** Only a constructor can set a comparator, a capacity, an access order or defaults. */
@@ -268,9 +266,6 @@ final class ObjectCodec implements Codec {
             throw in.mismatch(type);
         }
         CollectionCodec.Entries entries = elements.readEntries(in);
-        if (in.wire().nextName() != null) {
-            throw in.mismatch(type);
-        }
         ValueReader.Filling filling = CollectionCodec.filling(object, entries);
         if (entries.areIncomplete()) {
             in.fillLater(filling);

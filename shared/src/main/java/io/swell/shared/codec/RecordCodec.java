@@ -51,9 +51,7 @@ final class RecordCodec implements Codec {
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
         out.enter(value, ValueWriter.Created.FROM_PARTS);
-        out.wire().beginFields();
         fields.write(value, out);
-        out.wire().endFields();
         out.leave();
     }
 

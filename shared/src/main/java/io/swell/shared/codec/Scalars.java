@@ -153,9 +153,8 @@ final class Scalars {
             }
 
             @Override
-            public void write(Object value, ValueWriter out) throws IOException {
-                out.wire().beginFields();
-                out.wire().endFields();
+            public void write(Object value, ValueWriter out) {
+                // Its kind names the object, and it has no fields.
             }
 
             @Override

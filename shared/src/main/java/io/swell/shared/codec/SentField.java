@@ -62,8 +62,7 @@ final class SentField {
         this.name = name;
         this.ofJackson = new Kind(Shape.OPAQUE, true, "@" + field.getType().getSimpleName(), List.of());
         this.step = owner.hasRawClass(Conversion.Content.class) ? "" : "." + field.getName();
-        this.codec = codecs.of(typeOf(
-                field, codecs.isCompact() ? genericTypeOf(field) : field.getGenericType(), owner, codecs.types()));
+        this.codec = codecs.of(typeOf(field, genericTypeOf(field), owner, codecs.types()));
         this.owner = owner;
         this.codecs = codecs;
         this.annotations = annotationsOf(field);
@@ -95,7 +94,7 @@ final class SentField {
         return base;
     }
 
-    /** Scala 3 gives type arguments only to a field's accessor and to the constructor. Version 0.4 does not look there. */
+    /** Scala 3 gives type arguments only to a field's accessor and to the constructor. */
     static Type genericTypeOf(Field field) {
         Class<?> raw = field.getType();
         if (field.getGenericType() != raw
@@ -221,7 +220,6 @@ final class SentField {
                 out.wire().omitField();
                 return;
             }
-            out.wire().beginField(name);
             if (chosen == Way.BY_JACKSON && value != null) {
                 out.beginKind(ofJackson);
                 out.wire().writeBytes(byJackson().write(of));
@@ -242,10 +240,8 @@ final class SentField {
             if (wire.next() == Token.ABSENT) {
                 return SentFields.ABSENT;
             }
-            boolean isByJackson = way() == Way.BY_JACKSON
-                    && (codecs.isCompact()
-                            ? ofJackson.equals(wire.kind()) && wire.next() == Token.BYTES
-                            : wire.token() == Token.BYTES);
+            boolean isByJackson =
+                    way() == Way.BY_JACKSON && ofJackson.equals(wire.kind()) && wire.next() == Token.BYTES;
             return isByJackson ? byJackson().read(wire.bytes()) : codec.read(in);
         } catch (IOException | RuntimeException e) {
             throw ValueRefusal.because(e, "read").in(step);

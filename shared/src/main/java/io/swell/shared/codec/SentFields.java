@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,19 +88,12 @@ final class SentFields {
 
     /** Reads an object's fields into their places. Returns whether {@link #ELEMENTS} follow. */
     boolean read(ValueReader in, @Nullable Object[] values) throws IOException {
-        Kind sent = in.wire().kind();
-        if (sent != null) {
-            int[] order = layoutOf(sent).places;
-            for (int place : order) {
-                read(in, values, place);
-            }
-            return order.length < sent.fields().size();
+        Kind sent = Objects.requireNonNull(in.wire().kind());
+        int[] order = layoutOf(sent).places;
+        for (int place : order) {
+            read(in, values, place);
         }
-        String name = in.wire().nextName();
-        for (; name != null && !name.equals(ELEMENTS); name = in.wire().nextName()) {
-            read(in, values, placeOf(name));
-        }
-        return name != null;
+        return order.length < sent.fields().size();
     }
 
     private void read(ValueReader in, @Nullable Object[] values, int place) throws IOException {

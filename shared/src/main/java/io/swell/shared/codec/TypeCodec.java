@@ -6,13 +6,11 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.swell.shared.codec.wire.CborInput;
-import io.swell.shared.codec.wire.CborOutput;
-import io.swell.shared.codec.wire.CompactInput;
-import io.swell.shared.codec.wire.CompactOutput;
 import io.swell.shared.codec.wire.Kind;
 import io.swell.shared.codec.wire.Kind.Shape;
 import io.swell.shared.codec.wire.Token;
+import io.swell.shared.codec.wire.ValueInput;
+import io.swell.shared.codec.wire.ValueOutput;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads whatever a parameter, field or element of one declared type can hold: null, and objects of any subclass. The
- * compact format states the class of all but plain values, so a reader notices if the sender declares another type. Thread-safe.
+ * bytes state the class of all but plain values, so a reader notices if the sender declares another type. Thread-safe.
  */
 public final class TypeCodec {
 
@@ -74,7 +72,6 @@ public final class TypeCodec {
 
     private volatile @Nullable Named firstNamed;
     private volatile @Nullable Codec implied;
-    private volatile @Nullable TypeCodec inCbor;
 
     TypeCodec(ValueCodecs codecs, JavaType type) {
         this.codecs = codecs;
@@ -96,29 +93,17 @@ public final class TypeCodec {
         return out.wire().finish();
     }
 
-    /** The codec that writes this type for version 0.4. */
-    public TypeCodec inCbor() {
-        TypeCodec known = inCbor;
-        if (known == null) {
-            known = codecs.inCbor().of(type);
-            inCbor = known;
-        }
-        return known;
-    }
-
-    /** Reads both formats. Throws a {@link ValueRefusal} if the value cannot be created whole. */
+    /** Throws a {@link ValueRefusal} if the value cannot be created whole. */
     public @Nullable Object fromBytes(byte[] bytes) throws IOException {
         if (!wrote(bytes)) {
             throw new ValueRefusal("has a format that this version of Swell does not know");
         }
-        return bytes[0] == CborOutput.FIRST_BYTE
-                ? ValueReader.valueOf(new CborInput(bytes), inCbor())
-                : ValueReader.valueOf(new CompactInput(bytes), this);
+        return ValueReader.valueOf(new ValueInput(bytes), this);
     }
 
     /** Whether {@link #toBytes} wrote these. */
     public static boolean wrote(byte[] bytes) {
-        return bytes.length > 0 && (bytes[0] == CompactOutput.FIRST_BYTE || bytes[0] == CborOutput.FIRST_BYTE);
+        return bytes.length > 0 && bytes[0] == ValueOutput.FIRST_BYTE;
     }
 
     /** The parts of the type of which no value can be sent, each as a sentence that begins with the name. */
@@ -225,7 +210,6 @@ public final class TypeCodec {
             } else if (token == Token.WRAPPED) {
                 in.wire().next();
                 value = codec.read(in);
-                in.wire().endKind();
             } else {
                 value = codec.read(in);
             }
@@ -248,7 +232,7 @@ public final class TypeCodec {
                         case FRACTION -> 3;
                         default -> 0;
                     }));
-        } else if (codecs.isCompact() && implied().shape() == Shape.OPAQUE) {
+        } else if (implied().shape() == Shape.OPAQUE) {
             throw in.mismatch(boxed);
         }
         return implied();
@@ -270,7 +254,7 @@ public final class TypeCodec {
             return null;
         }
         Codec codec = codecOf(sent);
-        if (codecs.isCompact() && codec.shape() != kind.shape() && !(codec instanceof Codec.Refusing)) {
+        if (codec.shape() != kind.shape() && !(codec instanceof Codec.Refusing)) {
             return null;
         } else if (known == null) {
             firstNamed = new Named(kind, codec);

@@ -55,7 +55,7 @@ final class TypeProblems {
     }
 
     private boolean hasFoundSubclasses(Class<?> type) {
-        return codecs.isCompact() && !codecs.classes().foundBelow(type).isEmpty();
+        return !codecs.classes().foundBelow(type).isEmpty();
     }
 
     private void visit(Codec codec, String path, int depth) {

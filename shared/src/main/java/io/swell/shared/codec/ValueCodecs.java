@@ -9,12 +9,9 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.swell.shared.codec.JacksonForms.Support;
-import io.swell.shared.codec.wire.CborOutput;
-import io.swell.shared.codec.wire.CompactOutput;
 import io.swell.shared.codec.wire.ValueOutput;
 import io.swell.value.ValueModule;
 import io.swell.value.ValueTypes;
-import java.io.IOException;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -46,12 +43,7 @@ public final class ValueCodecs implements ValueTypes {
     private static final Pattern GENERATED =
             Pattern.compile("CGLIB\\$\\$|\\$\\$EnhancerBy|_\\$\\$_|\\$ByteBuddy\\$|\\$MockitoMock\\$|_ClientProxy$");
 
-    /** The codecs for version 0.4; null if these are those. */
-    private final @Nullable ValueCodecs inCbor;
-
-    /** None for version 0.4, which has its own way for their classes. */
     private final List<LibraryModule> modules;
-
     private final List<Class<?>> ofModules = new ArrayList<>();
     private final int mostBytes;
     private final TypeFactory types;
@@ -74,43 +66,31 @@ public final class ValueCodecs implements ValueTypes {
      *
      * @param mapper for the classes that have a serializer of Jackson
      * @param classes which the mapper may use too
-     * @param mostBytes of a value in the compact format
+     * @param mostBytes of a value
      */
     public ValueCodecs(ObjectMapper mapper, KnownClasses classes, int mostBytes) {
-        this(mapper, classes, mostBytes, new ValueCodecs(mapper, classes, mostBytes, null));
-    }
-
-    public ValueCodecs(ObjectMapper mapper, KnownClasses classes) {
-        this(mapper, classes, Integer.MAX_VALUE);
-    }
-
-    private ValueCodecs(ObjectMapper mapper, KnownClasses classes, int mostBytes, @Nullable ValueCodecs inCbor) {
-        this.inCbor = inCbor;
         this.mostBytes = mostBytes;
         this.types = mapper.getTypeFactory();
         this.jackson = new JacksonForms(mapper, this::replacesJackson);
-        this.modules = inCbor == null ? List.of() : classes.modules();
+        this.modules = classes.modules();
         this.classes = classes;
         for (LibraryModule module : modules) {
             ofModules.addAll(module.classes());
             module.conversions().forEach(it -> ofModules.add(it.type()));
         }
         ownForms().forEach(classes::add);
-        if (inCbor == null) {
-            BuiltInConversions.register(this);
-        } else {
-            convertedWithSubclasses.addAll(inCbor.convertedWithSubclasses);
-            conversions.putAll(inCbor.conversions);
-        }
+        BuiltInConversions.register(this);
         this.builtIn = Set.copyOf(conversions.values());
         modules.forEach(module -> module.register(this));
     }
 
+    public ValueCodecs(ObjectMapper mapper, KnownClasses classes) {
+        this(mapper, classes, Integer.MAX_VALUE);
+    }
+
     /** Jackson's own forms for the JDK lose data, so a class of the JDK is converted or refused. */
     private boolean replacesJackson(Class<?> type, Class<?> deserializer) {
-        return (isCompact()
-                        && KnownClasses.isOfJava(type)
-                        && deserializer.getName().startsWith(ObjectMapper.class.getPackageName()))
+        return (KnownClasses.isOfJava(type) && deserializer.getName().startsWith(ObjectMapper.class.getPackageName()))
                 || modules.stream().anyMatch(it -> it.replacesJackson(type, deserializer));
     }
 
@@ -119,16 +99,8 @@ public final class ValueCodecs implements ValueTypes {
         ServiceLoader.load(ValueModule.class, loader).forEach(module -> module.register(this));
     }
 
-    boolean isCompact() {
-        return inCbor != null;
-    }
-
-    ValueCodecs inCbor() {
-        return inCbor == null ? this : inCbor;
-    }
-
-    ValueOutput newOutput() throws IOException {
-        return isCompact() ? new CompactOutput(mostBytes) : new CborOutput();
+    ValueOutput newOutput() {
+        return new ValueOutput(mostBytes);
     }
 
     @Override
@@ -140,9 +112,6 @@ public final class ValueCodecs implements ValueTypes {
         if (type.isAssignableFrom(form) && (type == form || isAbstract(type))) {
             throw new IllegalArgumentException(
                     "the form of " + type.getName() + " must be another type, was " + form.getName());
-        }
-        if (inCbor != null) {
-            inCbor.convert(type, form, toForm, fromForm);
         }
         conversions.put(type, Conversion.of(type, form, toForm, fromForm));
         if (isAbstract(type)) {
@@ -169,9 +138,6 @@ public final class ValueCodecs implements ValueTypes {
     }
 
     private void keepNamedCollections() {
-        if (inCbor != null) {
-            inCbor.keepNamedCollections();
-        }
         if (replaced.removeIf(classes::isDeclared)) {
             byType.values().forEach(TypeCodec::forgetCodecs);
         }

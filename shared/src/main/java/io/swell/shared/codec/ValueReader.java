@@ -59,7 +59,7 @@ final class ValueReader {
     }
 
     static @Nullable Object valueOf(ValueInput wire, TypeCodec codec) throws IOException {
-        try (wire) {
+        try {
             ValueReader in = new ValueReader(wire);
             Object value = in.next(codec);
             in.fillings.forEach(Filling::verify);
@@ -133,8 +133,8 @@ final class ValueReader {
     Object skipped(int number, Codec codec) throws IOException {
         ValueInput outer = wire;
         descend();
-        try (ValueInput again = outer.at(number)) {
-            wire = again;
+        try {
+            wire = outer.at(number);
             return codec.read(this);
         } finally {
             wire = outer;

@@ -40,7 +40,7 @@ final class ValueWriter {
     private @Nullable IdentityHashMap<Object, Integer> numbers;
     private final List<Object> numberedInTrial = new ArrayList<>();
 
-    ValueWriter(ValueCodecs codecs, boolean onlyDeclared) throws IOException {
+    ValueWriter(ValueCodecs codecs, boolean onlyDeclared) {
         this.codecs = codecs;
         this.wire = codecs.newOutput();
         this.onlyDeclared = onlyDeclared;
@@ -63,9 +63,8 @@ final class ValueWriter {
         wire.beginKind(kind);
     }
 
-    void endKind(Kind kind) throws IOException {
+    void endKind(Kind kind) {
         names -= kind.isImplied() ? 0 : 1;
-        wire.endKind(kind);
     }
 
     /** Begins the parts of a value that has no number. */
@@ -84,7 +83,7 @@ final class ValueWriter {
         open = open == null ? null : open.outer;
     }
 
-    /** Writes the number of an object, and returns whether its fields must follow; {@link #endObject} ends them. */
+    /** Numbers a new object, or refers to an earlier one. Returns whether its fields must follow; {@link #leave} ends them. */
     boolean beginObject(Object value, Created created) throws IOException {
         if (numbers == null) {
             numbers = new IdentityHashMap<>();
@@ -96,17 +95,11 @@ final class ValueWriter {
             return false;
         }
         push(value, created);
-        wire.beginFields();
-        numbers.put(value, wire.writeNumberOfObject());
+        numbers.put(value, wire.numberOfObject());
         if (isTrial) {
             numberedInTrial.add(value);
         }
         return true;
-    }
-
-    void endObject() throws IOException {
-        leave();
-        wire.endFields();
     }
 
     /** For an object that occurs again. If it is still open, all that lies between is a cycle. */
@@ -140,7 +133,7 @@ final class ValueWriter {
     }
 
     /** Whether every process could read this value here. Within a trial it is false, which keeps the time of trials linear. */
-    boolean canWrite(Object value, TypeCodec codec) throws IOException {
+    boolean canWrite(Object value, TypeCodec codec) {
         if (isTrial) {
             return false;
         }

@@ -1,5 +1,5 @@
 /**
- * Internal. Writes users' values as CBOR and reads them, by one rule: a value arrives whole, or is refused with the field and the
+ * Internal. Writes users' values as bytes and reads them, by one rule: a value arrives whole, or is refused with the field and the
  * cure. {@link io.swell.shared.codec.ValueCodecs} chooses a codec for each class. The same codecs answer whether a type can be
  * sent, whether a value can, and send it.
  */

@@ -395,7 +395,6 @@ public record ClusterStatus(
      * @param bottleneck {@code processors} or {@code behind-handler}; empty if nothing shows that more replicas would not help
      * @param diagnosis the bottleneck in a sentence, with its numbers
      * @param cpuAdvice what to declare, if replicas use far more than {@code resources.cpu}; otherwise empty
-     * @param sizing empty from a controller of version 0.4
      */
     public record Performance(
             double answersPerSecond,

@@ -40,7 +40,7 @@ public sealed interface HostCommand {
 
     /**
      * The deployment's replicas with {@code max-ongoing-requests = auto} take so many requests from now on. Only for a host that reports
-     * another number, and so never for one of version 0.4.
+     * another number.
      */
     record SetSlots(Term term, DeploymentId deployment, int slots) implements HostCommand, WireMessage {}
 

@@ -28,7 +28,7 @@ public sealed interface LargeMessage extends WireMessage {
     record WithFiles(LargeMessage message) implements LargeMessage {}
 
     /**
-     * Begins the transfer of a payload that exceeds a frame. Version 0.4 gets none.
+     * Begins the transfer of a payload that exceeds a frame.
      *
      * @param id random
      * @param sizes of the payload's arrays

@@ -210,8 +210,7 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param draining replicas that drain, and nodes that are closed or end
      * @param unusable free room in which no replica fits, and nodes that cannot be reached
      * @param paid all of these together
-     * @param fixedFleet the fewest nodes that the load needed in all but its highest hundredth, for all the time. Controllers before
-     *     version 0.4 count {@code peakNodes}
+     * @param fixedFleet the fewest nodes that the load needed in all but its highest hundredth, for all the time
      */
     public record Usage(
             double seconds,

@@ -153,11 +153,6 @@ public sealed interface RequestOutcome {
             this(deployment, errorType, error, Optional.empty());
         }
 
-        /** Whether a replica of an older version was sent a kind of request that it does not have. */
-        private boolean isTooNew() {
-            return error.contains("class io.swell.shared.protocol.service.") && error.contains(" is not known");
-        }
-
         @Override
         public boolean begun() {
             return !errorType.equals(TRY_AGAIN);
@@ -167,11 +162,7 @@ public sealed interface RequestOutcome {
         public String message() {
             return switch (errorType) {
                 case REQUEST_UNSENDABLE, REQUEST_TOO_LARGE -> "the request cannot be sent: " + error;
-                case REQUEST_UNREADABLE ->
-                    "deployment " + deployment + " cannot read the request: "
-                            + (isTooNew()
-                                    ? "its replica's node runs a version of Swell without services and streams; upgrade it"
-                                    : error);
+                case REQUEST_UNREADABLE -> "deployment " + deployment + " cannot read the request: " + error;
                 case RESPONSE_UNSENDABLE, RESPONSE_TOO_LARGE ->
                     "the response of deployment " + deployment + " cannot be sent: " + error;
                 case RESPONSE_UNREADABLE -> "the response of deployment " + deployment + " cannot be read: " + error;

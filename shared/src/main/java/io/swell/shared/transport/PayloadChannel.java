@@ -24,7 +24,6 @@ import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
-import io.swell.shared.protocol.payload.WireFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * waits.
  *
  * <p>Large messages go to a special actor of each process, for which Artery has a separate connection, so that they do not
- * delay other messages. Messages that are too large even for that go in pieces; for version 0.4 they are refused with a reason.
+ * delay other messages. Messages that are too large even for that go in pieces.
  */
 public final class PayloadChannel implements Extension {
 
@@ -95,7 +94,6 @@ public final class PayloadChannel implements Extension {
     private final boolean isCluster;
     private final long longestOrdinary;
     private final long longest;
-    private final String limitedBy;
     private final Outlet.Limits ordinaryLimits;
     private final Outlet.Limits largeLimits;
     private final int lanes;
@@ -112,10 +110,6 @@ public final class PayloadChannel implements Extension {
         boolean hasLarge = isRemote
                 && config.getStringList(ARTERY + "large-message-destinations").contains(PATH);
         String limit = ARTERY + "advanced.maximum-" + (hasLarge ? "large-" : "") + "frame-size";
-        this.limitedBy = hasLarge
-                ? "that " + limit + " leaves for it"
-                : "of an ordinary message; larger ones need " + ARTERY + "large-message-destinations = [\"" + PATH
-                        + "\"] on all nodes";
         long ordinaryFrame =
                 isRemote ? config.getBytes(ARTERY + "advanced.maximum-frame-size") - FRAME_OVERHEAD : Long.MAX_VALUE;
         this.longestOrdinary = hasLarge ? Math.min(LARGE, ordinaryFrame) : ordinaryFrame;
@@ -141,14 +135,12 @@ public final class PayloadChannel implements Extension {
         return system.registerExtension(ID);
     }
 
-    /** Why so many bytes of payload and baggage cannot be sent to a process that reads this format; empty if they can. */
-    public Optional<String> whyTooLarge(String what, int bytes, WireFormat format) {
-        boolean takesPieces = format == WireFormat.COMPACT;
-        if (bytes <= (takesPieces ? longestInPieces : longest)) {
-            return Optional.empty();
-        }
-        return Optional.of("the " + what + " takes " + bytes + " bytes, more than the "
-                + (takesPieces ? longestInPieces + " of swell.values.max-size" : longest + " " + limitedBy));
+    /** Why so many bytes of payload and baggage cannot be sent to another process; empty if they can. */
+    public Optional<String> whyTooLarge(String what, int bytes) {
+        return bytes <= longestInPieces
+                ? Optional.empty()
+                : Optional.of("the " + what + " takes " + bytes + " bytes, more than the " + longestInPieces
+                        + " of swell.values.max-size");
     }
 
     /** Whether a request of this size may be sent now: a large one needs room on its connection, or in memory to wait for that. */
@@ -311,7 +303,7 @@ public final class PayloadChannel implements Extension {
         largeMessagesAt(receiver).tell(payload.hasAttachments() ? new LargeMessage.WithFiles(message) : message);
     }
 
-    /** Marks are answered by Akka itself, also in older nodes. The number after a path chooses one of Artery's lanes. */
+    /** Marks are answered by Akka itself. The number after a path chooses one of Artery's lanes. */
     private Peer newPeer(Address address) {
         List<akka.actor.ActorRef> ordinary = IntStream.range(0, lanes)
                 .mapToObj(lane -> actor(address + "/system" + (lanes == 1 ? "" : "#" + (lanes + lane))))

@@ -19,7 +19,6 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.payload.ValueTooLarge;
-import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.protocol.service.Thrown;
 import java.io.NotSerializableException;
@@ -101,7 +100,6 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private CompletableFuture<Flow.Subscription> requesting = subscription;
 
     private @Nullable ActorRef<HandleCommand> reader;
-    private WireFormat readerFormat = WireFormat.COMPACT;
     private @Nullable HandleCommand lastAnswer;
     private @Nullable LongFunction<HandleCommand> failure;
     private boolean isCompleted;
@@ -172,7 +170,6 @@ public final class StreamSender extends AbstractBehavior<Object> {
     private void onRequest(Execute request) {
         if (reader == null) {
             reader = request.replyTo();
-            readerFormat = request.request().senderFormat();
             getContext().cancelReceiveTimeout();
             getContext().watchWith(reader, Signal.READER_ENDED);
         }
@@ -196,7 +193,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
                 owner.passesLocally(element);
                 mostAhead = MOST_AHEAD_LOCALLY;
             } else {
-                element = element.encoded(readerFormat);
+                element = element.encoded();
                 int fitting = Math.max(1, PART_BYTES / sizeOf(element));
                 mostAhead = Math.min(fitting, Math.min(MOST_AHEAD, mostAhead + 1));
             }
@@ -218,7 +215,6 @@ public final class StreamSender extends AbstractBehavior<Object> {
         owner.failed(thrown);
         // Its qualified name would tell the caller that nothing has run.
         String type = Failures.type(thrown).replace(HandlerFailed.TRY_AGAIN, "TryAgain");
-        // The reader, and so its format, may not be known yet.
         failure = id -> new RequestFailed(
                 id,
                 type,
@@ -226,7 +222,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
                 false,
                 false,
                 Optional.of(
-                        described.encode(SerializationExtension.get(getContext().getSystem()), readerFormat)));
+                        described.encode(SerializationExtension.get(getContext().getSystem()))));
     }
 
     private void answer(ActorRef<HandleCommand> to) {
@@ -264,8 +260,8 @@ public final class StreamSender extends AbstractBehavior<Object> {
             Payload payload = isReaderLocal()
                     ? PayloadFormat.get(getContext().getSystem()).local(value)
                     : Payload.of(value)
-                            .encode(SerializationExtension.get(getContext().getSystem()), readerFormat);
-            Optional<String> tooLarge = channel.whyTooLarge("element", payload.encodedSize(), readerFormat);
+                            .encode(SerializationExtension.get(getContext().getSystem()));
+            Optional<String> tooLarge = channel.whyTooLarge("element", payload.encodedSize());
             tooLarge.ifPresent(why -> owner.failed(new NotSerializableException(why)));
             return tooLarge.isPresent()
                     ? new RequestFailed(id, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), false)

@@ -554,12 +554,11 @@ class WholeValuesTest {
         Newer sent = new Newer();
         sent.added.cents = 5;
 
-        TypeCodec compact = WRITER.codecs().of(Newer.class);
-        for (TypeCodec writer : List.of(compact, compact.inCbor())) {
-            assertThat(READER.codecs().of(Older.class).fromBytes(writer.toBytes(sent, false)))
-                    .extracting("kept.cents")
-                    .isEqualTo(5);
-        }
+        byte[] bytes = WRITER.codecs().of(Newer.class).toBytes(sent, false);
+
+        assertThat(READER.codecs().of(Older.class).fromBytes(bytes))
+                .extracting("kept.cents")
+                .isEqualTo(5);
     }
 
     @Test

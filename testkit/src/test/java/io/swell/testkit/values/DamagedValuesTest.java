@@ -8,10 +8,6 @@ import io.swell.testsupport.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Type;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -50,9 +46,6 @@ class DamagedValuesTest {
 
     private record Written(TypeCodec reader, byte[] bytes) {}
 
-    /** For these, the format of 0.4 uses Jackson's forms, which may ask a name server or open a file system. */
-    private static final Set<Type> ONLY_COMPACT = Set.of(InetAddress.class, InetSocketAddress.class, Path.class);
-
     @RegisterExtension
     static final TwoSystems SYSTEMS = new TwoSystems();
 
@@ -84,11 +77,6 @@ class DamagedValuesTest {
             TypeCodec writer = SYSTEMS.writer.codecs().of(sample.type());
             TypeCodec reader = SYSTEMS.reader.codecs().of(sample.type());
             corpus.add(new Written(reader, writer.toBytes(sample.value(), false)));
-            if (!ONLY_COMPACT.contains(sample.type())
-                    && sample.type() != Object.class
-                    && writer.inCbor().problems("").isEmpty()) {
-                corpus.add(new Written(reader, writer.inCbor().toBytes(sample.value(), false)));
-            }
         }
     }
 
@@ -109,7 +97,7 @@ class DamagedValuesTest {
         SplittableRandom random = new SplittableRandom(seed);
         Written original = corpus.get(corpus.size()
                 - 1
-                - random.nextInt(random.nextBoolean() ? 4 : corpus.size())); // the last are the richest
+                - random.nextInt(random.nextBoolean() ? 3 : corpus.size())); // the last are the richest
         byte[] bytes = original.bytes();
         for (int left = random.nextInt(1, 4); left > 0 && bytes.length > 1; left--) {
             bytes = damage(bytes, random);

@@ -90,11 +90,7 @@ public record DeploymentView(
      * @param pending needed, but no host has room for them
      * @param warming running replicas whose code is still slow
      */
-    public record Observed(int running, int starting, int draining, int pending, Integer warming) {
-
-        public Observed {
-            warming = Objects.requireNonNullElse(warming, 0); // absent in answers of version 0.4
-        }
+    public record Observed(int running, int starting, int draining, int pending, int warming) {
 
         public Observed(int running, int starting, int draining, int pending) {
             this(running, starting, draining, pending, 0);

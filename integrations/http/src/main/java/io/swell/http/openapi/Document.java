@@ -101,7 +101,7 @@ final class Document {
 
     private void addWithoutTypes(String deployment) {
         ObjectNode any = JSON.createObjectNode();
-        Method method = new Method("", any, false, any, false, false, List.of(), null);
+        Method method = new Method("", any, false, any, false, false, List.of(), JsonDescription.Forms.NONE);
         paths.putObject("/" + deployment)
                 .set("post", operation(deployment, method, any).put("description", NO_TYPES));
     }
@@ -119,14 +119,12 @@ final class Document {
             content(operation.putObject("requestBody").put("required", method.needsRequest()), "application/json")
                     .set("schema", method.request().deepCopy());
         }
-        if (method.forms() != null && !method.forms().fields().isEmpty()) {
+        if (!method.forms().fields().isEmpty()) {
             FileContent.addUploads(operation, method.forms().fields());
         }
         ObjectNode responses = operation.putObject("responses");
         ObjectNode result = result(method);
-        if (method.forms() != null) {
-            FileContent.addDownload(result, method.forms().result());
-        }
+        FileContent.addDownload(result, method.forms().result());
         responses.set("200", result);
         responses.set("400", common("responses", "Refused"));
         if (needsToken) {

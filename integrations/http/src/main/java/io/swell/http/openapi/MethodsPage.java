@@ -65,10 +65,6 @@ final class MethodsPage {
     private String entry(String deployment, Method method) {
         String path = "/" + deployment + (method.name().isEmpty() ? "" : "/" + method.name());
         Forms forms = method.forms();
-        if (forms == null) {
-            return "<h3>POST " + html(path)
-                    + "</h3>\n<p>Its replicas run an older version of Swell, which has no example.</p>\n";
-        }
         String note = forms.result() != BinaryKind.NONE ? "returns a file" : method.streams() ? "returns a stream" : "";
         return "<h3>POST " + html(path) + "<small>" + note + "</small></h3>\n<pre>" + html(curl(path, method, forms))
                 + "</pre>\n";

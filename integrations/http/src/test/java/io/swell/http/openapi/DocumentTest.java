@@ -54,7 +54,8 @@ class DocumentTest {
     private static Optional<JsonDescription> taking(String id, String type) {
         ObjectNode reference = JsonNodeFactory.instance.objectNode().put("$ref", id);
         return Optional.of(new JsonDescription(
-                List.of(new JsonDescription.Method("", reference, true, reference, false, false, List.of(), null)),
+                List.of(new JsonDescription.Method(
+                        "", reference, true, reference, false, false, List.of(), JsonDescription.Forms.NONE)),
                 reference.objectNode().set(id, JsonSchemas.typed(type))));
     }
 

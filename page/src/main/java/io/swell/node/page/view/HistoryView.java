@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param queued requests waiting, on average
  * @param working requests at replicas, on average
  * @param target replicas, on average, as are the three after it
- * @param slots of each replica; 0 from a controller of version 0.4
+ * @param slots of each replica
  * @param cpu processors that all replicas used
  */
 public record HistoryView(

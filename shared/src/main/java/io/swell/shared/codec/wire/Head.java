@@ -1,6 +1,6 @@
 package io.swell.shared.codec.wire;
 
-/** The first byte of each token in the compact format. The first four begin ranges, which hold a small number as well. */
+/** The first byte of each token of a value. The first four begin ranges, which hold a small number as well. */
 final class Head {
 
     /** Plus a whole number. */

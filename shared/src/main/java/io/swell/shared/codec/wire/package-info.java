@@ -1,4 +1,4 @@
-/** Internal. The two layouts of a value's bytes: the compact one, and the CBOR of version 0.4. They know nothing of classes. */
+/** Internal. The layout of a value's bytes. It knows nothing of classes. */
 @NullMarked
 package io.swell.shared.codec.wire;
 

@@ -13,7 +13,7 @@ import java.util.List;
  * @param startMillis start of the first step, in milliseconds since 1970
  * @param stepMillis length of a step
  * @param amounts one for each {@link Measure} up to {@code DRAINING} of the first step, then those of the next one
- * @param added the same for the later measures, which version 0.4 neither sends nor reads
+ * @param added the same for the later measures; empty if they are not known
  */
 public record DeploymentHistory(
         DeploymentId deployment,

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param requestsAtRisk requests in progress that the end of the node might cut off, at its replicas or on their way through it;
  *     reported when it halves or doubles
  * @param zone empty for none
- * @param servesCallers whether calls enter the cluster through it; false from a host of version 0.3
- * @param heap empty if it is not measured, as by a host of version 0.4
+ * @param servesCallers whether calls enter the cluster through it
+ * @param heap empty if it is not measured
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
  * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
  */

@@ -12,7 +12,7 @@ import java.util.List;
  * @param usedUp whether it has used nearly all, or the threads of its replicas have waited for one
  * @param heapMib in use, garbage included
  * @param deployments those that used most, heaviest first
- * @param heapFill share of the heap that further calls cannot use, from 0 to 1; 0 from a host of version 0.4
+ * @param heapFill share of the heap that further calls cannot use, from 0 to 1
  */
 public record HostUse(
         double processors,
@@ -40,7 +40,7 @@ public record HostUse(
     }
 
     /**
-     * The part of one deployment. The last three values are 0 from a host of version 0.4.
+     * The part of one deployment.
      *
      * @param starved whether it used much of the process's time, and its threads still waited for a processor
      * @param slotLimit most requests that the host begins at once; 0 without a limit

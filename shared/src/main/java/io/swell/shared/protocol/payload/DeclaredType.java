@@ -53,17 +53,17 @@ public final class DeclaredType {
     }
 
     Encoded encode(@Nullable Object value, Receiver receiver) throws NotSerializableException {
-        if (value != null && isBound(value, receiver)) {
+        if (value != null && isBound(value)) {
             return format.encode(value, receiver);
         }
         return asDeclared(format.attempt("write", name, () -> receiver.bytesOf(value, codec)));
     }
 
-    private boolean isBound(Object value, Receiver receiver) {
+    private boolean isBound(Object value) {
         Class<?> actual = value.getClass();
         return !actual.getName().startsWith("java.")
                 && !actual.isArray()
-                && format.serializerOf(value, receiver).isPresent();
+                && format.serializerOf(value).isPresent();
     }
 
     @Nullable

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
 import java.io.NotSerializableException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ public final class Payload {
     /**
      * The bytes of a value, and their serializer.
      *
-     * @param reads 1 if the sender reads only {@link WireFormat#FIELDS}, and 2 if also {@link WireFormat#COMPACT}
+     * @param reads the version of the sender's {@link WireFormat}
      * @param attachments files and large values, to which the bytes refer
      */
     public record Encoded(
@@ -66,30 +65,19 @@ public final class Payload {
     }
 
     /**
-     * The payload encoded for another JVM of this version.
+     * The payload encoded for another JVM.
      *
      * @throws NotSerializableException if the value cannot be written
      */
     public Payload encode(Serialization serialization) throws NotSerializableException {
-        return encode(serialization, WireFormat.COMPACT);
-    }
-
-    /** The format in which the sender of this request reads the response. */
-    public WireFormat senderFormat() {
-        return encoded == null || encoded.reads() >= WireFormat.READS ? WireFormat.COMPACT : WireFormat.FIELDS;
+        return value == null
+                ? this
+                : fromWire(PayloadFormat.get(serialization.system()).encode(value));
     }
 
     /** The object, if it was passed within this process; null if it is encoded. */
     public @Nullable Object local() {
         return value;
-    }
-
-    /** The payload encoded for a JVM that reads this format. */
-    public Payload encode(Serialization serialization, WireFormat format) throws NotSerializableException {
-        if (value == null) {
-            return this;
-        }
-        return new Payload(null, PayloadFormat.get(serialization.system()).encode(value, Receiver.reading(format)));
     }
 
     /** Size in a message, in bytes; 0 if it is not encoded. */
@@ -130,6 +118,8 @@ public final class Payload {
     public Object decode(Serialization serialization) throws NotSerializableException {
         if (encoded == null) {
             return java.util.Objects.requireNonNull(value);
+        } else if (encoded.reads() < WireFormat.READS) {
+            throw new NotSerializableException("its sender " + WireFormat.TOO_OLD);
         }
         return PayloadFormat.get(serialization.system()).decode(encoded);
     }

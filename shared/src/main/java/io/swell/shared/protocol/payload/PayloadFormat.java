@@ -99,18 +99,13 @@ public final class PayloadFormat implements Extension {
 
     /** For whom a value is written. */
     enum Receiver {
-        CURRENT,
-        /** A process of version 0.4. */
-        PREVIOUS,
+        /** Another process, which may know more classes than this one declares. */
+        ANY_CODE,
         /** This process, in place of another with the same code, which knows only the classes that the code declares. */
         SAME_CODE;
 
-        static Receiver reading(WireFormat format) {
-            return format == WireFormat.COMPACT ? CURRENT : PREVIOUS;
-        }
-
         byte[] bytesOf(@Nullable Object value, TypeCodec codec) throws IOException {
-            return (this == PREVIOUS ? codec.inCbor() : codec).toBytes(value, this == SAME_CODE);
+            return codec.toBytes(value, this == SAME_CODE);
         }
     }
 
@@ -266,9 +261,9 @@ public final class PayloadFormat implements Extension {
         return copiesLocalValues ? Payload.fromWire(encode(value, Receiver.SAME_CODE)) : Payload.of(value);
     }
 
-    /** For a process of this version. */
+    /** For another process. */
     public Encoded encode(Object value) throws NotSerializableException {
-        return encode(value, Receiver.CURRENT);
+        return encode(value, Receiver.ANY_CODE);
     }
 
     Encoded encode(Object value, Receiver receiver) throws NotSerializableException {
@@ -277,13 +272,12 @@ public final class PayloadFormat implements Extension {
                 typed.encode(receiver);
             }
         }
-        Optional<Serializer> serializer = serializerOf(value, receiver);
+        Optional<Serializer> serializer = serializerOf(value);
         return attempt("write", name(value), () -> {
             if (serializer.isPresent()) {
                 Serializer its = serializer.get();
                 return new Encoded(its.identifier(), Serializers.manifestFor(its, value), its.toBinary(value));
-            } else if ((receiver != Receiver.SAME_CODE && mayHaveFiles(value))
-                    || (receiver == Receiver.CURRENT && hasLargeValue(value))) {
+            } else if (receiver == Receiver.ANY_CODE && (mayHaveFiles(value) || hasLargeValue(value))) {
                 List<byte[]> files = new ArrayList<>(0);
                 return new Encoded(
                         IDENTIFIER,
@@ -342,14 +336,12 @@ public final class PayloadFormat implements Extension {
     }
 
     /**
-     * Akka's serializer for an option needs one for the content too, so it is used only for a bound content outside the JDK, or for
-     * version 0.4. That for texts changes what UTF-8 cannot hold.
+     * Akka's serializer for an option needs one for the content too, so it is used only for a bound content outside the JDK. Its
+     * serializer for texts changes what UTF-8 cannot hold.
      */
-    Optional<Serializer> serializerOf(Object value, Receiver receiver) {
-        if ((value instanceof Some<?> some && !isLeftToAkka(some.value(), receiver))
-                || (value instanceof Optional<?> optional
-                        && optional.isPresent()
-                        && !isLeftToAkka(optional.get(), receiver))) {
+    Optional<Serializer> serializerOf(Object value) {
+        if ((value instanceof Some<?> some && !isLeftToAkka(some.value()))
+                || (value instanceof Optional<?> optional && optional.isPresent() && !isLeftToAkka(optional.get()))) {
             return Optional.empty();
         } else if (value instanceof String string && !ValueOutput.isUnicode(string)) {
             return Optional.empty();
@@ -357,10 +349,8 @@ public final class PayloadFormat implements Extension {
         return isBound(value.getClass()) ? bound.computeIfAbsent(value.getClass(), this::boundTo) : Optional.empty();
     }
 
-    private boolean isLeftToAkka(@Nullable Object content, Receiver receiver) {
-        return content != null
-                && serializerOf(content, receiver).isPresent()
-                && (receiver == Receiver.PREVIOUS || !KnownClasses.isOfJava(content.getClass()));
+    private boolean isLeftToAkka(@Nullable Object content) {
+        return content != null && serializerOf(content).isPresent() && !KnownClasses.isOfJava(content.getClass());
     }
 
     /** Whether a serializer of Akka writes this class. A conversion takes precedence over a binding. */

@@ -57,8 +57,8 @@ public final class TypedValue {
     }
 
     /** The value as another process receives it. */
-    public TypedValue encoded(WireFormat format) throws NotSerializableException {
-        return type == null ? this : new TypedValue(type.encode(value, Receiver.reading(format)));
+    public TypedValue encoded() throws NotSerializableException {
+        return type == null ? this : new TypedValue(type.encode(value, Receiver.ANY_CODE));
     }
 
     /** In bytes; 0 if it is not encoded. */
@@ -87,7 +87,7 @@ public final class TypedValue {
             return expected.decode(toWire());
         }
         // Two versions of an interface in one process behave as they do in two.
-        return type.isSameAs(expected) ? value : expected.decode(type.encode(value, Receiver.CURRENT));
+        return type.isSameAs(expected) ? value : expected.decode(type.encode(value, Receiver.ANY_CODE));
     }
 
     /** A value of its declared type is only its bytes: the other fields of {@link Encoded} cost more than a small value. */

@@ -36,13 +36,12 @@ public final class RoutesPiece {
     /**
      * A decoded piece.
      *
-     * @param warming the rows of the added replicas that warm up; a third CBOR value if there are any, which 0.4 does not read
+     * @param warming the rows of the added replicas that warm up; a third CBOR value if there are any
      */
     record Content(RoutesColumns columns, RoutingConfig routing, BitSet warming) {}
 
     /**
-     * A second CBOR value after the columns, left out if it is the default and the last. Older versions refuse further columns, but do
-     * not read past them.
+     * A second CBOR value after the columns, left out if it is the default and the last. Version 0.5 would refuse further columns.
      *
      * @param hedgePercentile 0 for none
      * @param batchSize 0 for none

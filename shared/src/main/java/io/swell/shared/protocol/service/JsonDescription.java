@@ -27,7 +27,7 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
      * @param request null if it has no parameters
      * @param needsRequest false if all parameters may be missing
      * @param response the elements of a stream
-     * @param forms how it takes and returns files; null from version 0.3
+     * @param forms how it takes and returns files
      */
     public record Method(
             String name,
@@ -37,7 +37,7 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
             boolean streams,
             boolean idempotent,
             List<Declared> exceptions,
-            @Nullable Forms forms) {}
+            Forms forms) {}
 
     /**
      * The other forms of a method's request and response.
@@ -46,7 +46,11 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
      * @param fields of a form; empty unless one of them is a file
      * @param result whether the result or an element is a file
      */
-    public record Forms(@Nullable JsonNode example, List<FormField> fields, BinaryKind result) {}
+    public record Forms(@Nullable JsonNode example, List<FormField> fields, BinaryKind result) {
+
+        /** No example and no files. */
+        public static final Forms NONE = new Forms(null, List.of(), BinaryKind.NONE);
+    }
 
     /** A field of a form, with an example of its JSON. For a file, schema and example do not apply. */
     public record FormField(

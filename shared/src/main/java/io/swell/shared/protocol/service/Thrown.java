@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.input.Failures;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.payload.Payload;
-import io.swell.shared.protocol.payload.WireFormat;
 import java.io.NotSerializableException;
 import java.util.Arrays;
 import java.util.List;
@@ -122,10 +121,10 @@ public record Thrown(
     }
 
     /** As it is sent. Fields that cannot be sent are left out: the caller must learn of the failure, not of a field. */
-    public Thrown encode(Serialization serialization, WireFormat format) {
+    public Thrown encode(Serialization serialization) {
         Optional<Payload> whole;
         try {
-            whole = declared.isEmpty() ? declared : Optional.of(declared.get().encode(serialization, format));
+            whole = declared.isEmpty() ? declared : Optional.of(declared.get().encode(serialization));
         } catch (NotSerializableException | RuntimeException e) {
             whole = Optional.empty();
         }

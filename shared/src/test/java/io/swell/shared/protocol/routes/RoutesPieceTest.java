@@ -2,15 +2,12 @@ package io.swell.shared.protocol.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,7 +35,7 @@ class RoutesPieceTest {
     }
 
     @Test
-    void carriesWarmingReplicasBehindAllThatOlderVersionsRead() throws IOException {
+    void carriesWarmingReplicas() {
         DeploymentId echo = new DeploymentId("echo");
         ReplicaPlace place = new ReplicaPlace(new ReplicaPlace.Parent(1, "akka://swell/host"), "a", 0);
         RoutesPiece piece = RoutesPiece.of(
@@ -53,17 +50,5 @@ class RoutesPieceTest {
                 List.of());
 
         assertThat(piece.content().warming().stream()).containsExactly(1);
-        try (JsonParser older = new CBORMapper().createParser(piece.toWire())) {
-            assertThat(older.readValueAs(RoutesColumns.class).added()).hasSize(2);
-            older.nextToken();
-            assertThat(older.readValueAs(RoutesPiece.Trailer.class).routing()).isEqualTo(RoutingConfig.DEFAULT);
-        }
-    }
-
-    @Test
-    void isReadByOlderVersionsThatKnowOnlyTheColumns() throws IOException {
-        RoutesColumns columns = new CBORMapper().readValue(piece(ROUTING).toWire(), RoutesColumns.class);
-
-        assertThat(columns.maxOngoingRequests()).isEqualTo(7);
     }
 }
