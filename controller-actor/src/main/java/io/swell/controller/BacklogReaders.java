@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.QueueLimits;
+import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -84,7 +85,8 @@ final class BacklogReaders {
             offer.replyTo().tell(new StandBy(state.term()));
         } else {
             choose(reader, offer, nowMicros);
-            offer.replicas().ifPresent(health -> reader.flow.heard(offer.replyTo(), health, nowMicros));
+            offer.replicas()
+                    .ifPresent(health -> reader.flow.heard(offer.replyTo(), health, offer.listener(), nowMicros));
             offer.replyTo()
                     .tell(
                             offer.replyTo().equals(reader.ref)
@@ -124,7 +126,13 @@ final class BacklogReaders {
             }
         } else if (!reading.equals(BacklogReading.NONE)
                 || !reader.hasRead) { // else the last reader's problem says more
-            autoscaler.limit(id, QueueLimits.unknown(ShortText.of(reading.problem(), PolicyInUse.LONGEST_TEXT)));
+            // Replicas may be able to take jobs that cannot be counted, and a listener declares its queues again.
+            String needsReplica = reading.equals(BacklogReading.NONE) ? "" : reading.problem();
+            autoscaler.limit(
+                    id,
+                    QueueLimits.unknown(
+                            ShortText.of(reading.problem(), PolicyInUse.LONGEST_TEXT),
+                            config.hosted() ? reader.flow.traits(needsReplica, 0) : WorkerTraits.NONE));
         }
         return new ReadBacklog(state.term(), config.handlerConfig(), begun(id), reader.takesOver, size);
     }
@@ -170,7 +178,8 @@ final class BacklogReaders {
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
                 reading.allowedSizes(),
                 warning,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                WorkerTraits.NONE);
     }
 
     /** A worker that is stalled gets no more replicas than it has. */
@@ -188,7 +197,8 @@ final class BacklogReaders {
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
                 List.of(),
                 verdict.problem(),
-                OptionalLong.of(reading.dead()));
+                OptionalLong.of(reading.dead()),
+                reader.flow.traits(reading.needsReplica(), reading.partitions()));
     }
 
     private long begun(DeploymentId id) {

@@ -1,8 +1,12 @@
 package io.swell.controller;
 
+import io.swell.controller.decision.WorkerTraits;
+import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Decides whether a worker is stalled, from the failures that its processes report and from its load. */
@@ -13,6 +17,8 @@ final class JobFlow {
 
     /** Longer than a lease of 30 s and Kafka's session timeout of 45 s, for which jobs wait after a crash. */
     private static final long STILL_SECONDS = 60;
+
+    private static final String STOPPED = "jobs wait, but the application has stopped or paused the listener";
 
     /**
      * What is wrong, if anything.
@@ -25,22 +31,52 @@ final class JobFlow {
     /** The load of the worker, now. {@code ended} counts jobs since any fixed time. */
     record Load(int replicas, int waiting, int running, long ended) {}
 
-    private record Heard(WorkerHealth health, long micros) {}
+    private record Heard(WorkerHealth health, Optional<ListenerState> listener, long micros) {
+
+        boolean isStopped() {
+            return listener.filter(ListenerState::isStopped).isPresent();
+        }
+
+        /** A listener that is stopped on purpose is a problem only while jobs wait. */
+        WorkerHealth healthAt(Load load) {
+            int replicas = health.working() + health.stalled();
+            return isStopped() && replicas > 0 && load.waiting() > 0 ? new WorkerHealth(0, replicas, STOPPED) : health;
+        }
+    }
 
     private final Map<Object, Heard> processes = new LinkedHashMap<>();
     private boolean isStill;
     private long stillSinceMicros;
     private long lastEnded;
 
-    void heard(Object process, WorkerHealth health, long nowMicros) {
-        processes.put(process, new Heard(health, nowMicros));
+    void heard(Object process, WorkerHealth health, Optional<ListenerState> listener, long nowMicros) {
+        processes.put(process, new Heard(health, listener, nowMicros));
+        forgetSilent(nowMicros);
+    }
+
+    private void forgetSilent(long nowMicros) {
+        processes.values().removeIf(heard -> nowMicros - heard.micros() >= HEARD_MICROS);
+    }
+
+    /** @param needsReplica the queue's own reason, which precedes those of the processes; may be empty */
+    WorkerTraits traits(String needsReplica, int partitions) {
+        List<ListenerState> listeners = processes.values().stream()
+                .flatMap(heard -> heard.listener().stream())
+                .toList();
+        return new WorkerTraits(
+                listeners.isEmpty() ? WorkerTraits.Kind.WORKER : WorkerTraits.Kind.LISTENER,
+                listeners.stream()
+                        .map(ListenerState::needsReplica)
+                        .reduce(needsReplica, (first, next) -> first.isEmpty() ? next : first),
+                !listeners.isEmpty() && processes.values().stream().allMatch(Heard::isStopped),
+                partitions);
     }
 
     /** @param stuck why some jobs do not move, as the backlog says; empty if it does not say so */
     Verdict judge(Load load, String stuck, long nowMicros) {
-        processes.values().removeIf(heard -> nowMicros - heard.micros() >= HEARD_MICROS);
+        forgetSilent(nowMicros);
         WorkerHealth all = processes.values().stream()
-                .map(Heard::health)
+                .map(heard -> heard.healthAt(load))
                 .reduce(WorkerHealth.NONE, WorkerHealth::plus)
                 .with(stuck);
         boolean standsStill = standsStill(load, nowMicros);
@@ -49,6 +85,9 @@ final class JobFlow {
                     ? ""
                     : " by " + all.stalled() + " of " + (all.stalled() + all.working()) + " replicas";
             return new Verdict(all.problem() + share, all.stalled() >= all.working());
+        }
+        if (traits("", 0).isStopped()) {
+            return new Verdict(load.waiting() > 0 ? STOPPED : "", true);
         }
         String idle = standsStill ? "jobs wait, but no replica has begun one for " + STILL_SECONDS + " s" : "";
         return new Verdict(all.with(idle).problem(), standsStill);

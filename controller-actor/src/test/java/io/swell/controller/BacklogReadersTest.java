@@ -97,7 +97,8 @@ class BacklogReadersTest {
     private BacklogCommand offer(TestProbe<BacklogCommand> process, long seconds, BacklogReading reading) {
         readers.check(seconds * 1_000_000);
         readers.take(
-                new OfferBacklog(CARTS, true, false, reading, Optional.empty(), process.getRef()), seconds * 1_000_000);
+                new OfferBacklog(CARTS, true, false, reading, Optional.empty(), Optional.empty(), process.getRef()),
+                seconds * 1_000_000);
         return process.receiveMessage();
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.JobFlow.Load;
 import io.swell.controller.JobFlow.Verdict;
+import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -20,17 +22,17 @@ class JobFlowTest {
 
     @Test
     void replicasThatCannotTakeAreStalledUntilTheyCan() {
-        flow.heard("a", new WorkerHealth(0, 2, "read-only"), 0);
+        flow.heard("a", new WorkerHealth(0, 2, "read-only"), Optional.empty(), 0);
         assertThat(flow.judge(MOVING, "", 0)).isEqualTo(new Verdict("read-only", true));
 
-        flow.heard("a", new WorkerHealth(2, 0, ""), SECOND);
+        flow.heard("a", new WorkerHealth(2, 0, ""), Optional.empty(), SECOND);
         assertThat(flow.judge(MOVING, "", SECOND)).isEqualTo(HEALTHY);
     }
 
     @Test
     void oneNodeThatCannotTakeDoesNotKeepTheOthersFromScalingAndIsForgottenWhenItIsGone() {
-        flow.heard("a", new WorkerHealth(0, 1, "refused"), 0);
-        flow.heard("b", new WorkerHealth(2, 0, ""), 4 * SECOND);
+        flow.heard("a", new WorkerHealth(0, 1, "refused"), Optional.empty(), 0);
+        flow.heard("b", new WorkerHealth(2, 0, ""), Optional.empty(), 4 * SECOND);
 
         assertThat(flow.judge(MOVING, "", 4 * SECOND)).isEqualTo(new Verdict("refused by 1 of 3 replicas", false));
         assertThat(flow.judge(MOVING, "", 5 * SECOND)).isEqualTo(HEALTHY);
@@ -85,5 +87,19 @@ class JobFlowTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aStoppedListenerGetsNoReplicasAndIsAProblemOnlyWhileJobsWait() {
+        flow.heard("a", new WorkerHealth(1, 0, ""), Optional.of(new ListenerState(true, "")), 0);
+        assertThat(flow.judge(new JobFlow.Load(1, 0, 0, 0), "", 0)).isEqualTo(new JobFlow.Verdict("", true));
+        assertThat(flow.traits("", 0).isStopped()).isTrue();
+
+        flow.heard("b", WorkerHealth.NONE, Optional.of(new ListenerState(false, "it holds jobs")), 0);
+        JobFlow.Verdict verdict = flow.judge(new JobFlow.Load(1, 9, 0, 0), "", 0);
+        assertThat(verdict.isStalled()).isTrue();
+        assertThat(verdict.problem()).contains("the application has stopped");
+        assertThat(flow.traits("", 0).isStopped()).isFalse();
+        assertThat(flow.traits("", 0).needsReplica()).isEqualTo("it holds jobs");
     }
 }

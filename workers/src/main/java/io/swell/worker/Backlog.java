@@ -14,16 +14,32 @@ import java.time.Duration;
  * @param dead jobs that were given up and are kept until someone runs them again or deletes them
  * @param problem why some jobs do not move, such as a partition that is stuck; empty if all do. It makes the deployment {@code
  *     degraded}. Such jobs do not count as waiting
+ * @param needsReplica why a new job might not reach a replica that starts only then; empty if it would. One replica stays, and the
+ *     status shows this text
+ * @param partitions into which the queue is divided, each with one job at a time; 0 if it has none
  */
-public record Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges, long dead, String problem) {
+public record Backlog(
+        long waiting,
+        int usefulReplicas,
+        Duration minTimeBetweenChanges,
+        long dead,
+        String problem,
+        String needsReplica,
+        int partitions) {
 
     public Backlog {
-        if (waiting < 0 || usefulReplicas < 0 || minTimeBetweenChanges.isNegative() || dead < 0) {
+        if (waiting < 0 || usefulReplicas < 0 || minTimeBetweenChanges.isNegative() || dead < 0 || partitions < 0) {
             throw new IllegalArgumentException("a backlog must have no negative value, was: " + waiting + " waiting, "
                     + usefulReplicas + " useful replicas, " + minTimeBetweenChanges + " between changes, " + dead
-                    + " dead");
+                    + " dead, " + partitions + " partitions");
         }
         requireNonNull(problem, "problem");
+        requireNonNull(needsReplica, "needsReplica");
+    }
+
+    /** A backlog without partitions, whose last replica may stop. */
+    public Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges, long dead, String problem) {
+        this(waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, "", 0);
     }
 
     /** A backlog without dead jobs and without a problem. */
@@ -38,21 +54,31 @@ public record Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenC
 
     /** The same with a limit on replicas. */
     public Backlog usefulReplicas(int most) {
-        return new Backlog(waiting, most, minTimeBetweenChanges, dead, problem);
+        return new Backlog(waiting, most, minTimeBetweenChanges, dead, problem, needsReplica, partitions);
     }
 
     /** The same with a pause after each change. */
     public Backlog minTimeBetweenChanges(Duration pause) {
-        return new Backlog(waiting, usefulReplicas, pause, dead, problem);
+        return new Backlog(waiting, usefulReplicas, pause, dead, problem, needsReplica, partitions);
     }
 
     /** The same with a number of dead jobs. */
     public Backlog dead(long jobs) {
-        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, jobs, problem);
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, jobs, problem, needsReplica, partitions);
     }
 
     /** The same with the reason why some jobs do not move. */
     public Backlog problem(String why) {
-        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, dead, why);
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, dead, why, needsReplica, partitions);
+    }
+
+    /** The same with the reason why one replica must stay. */
+    public Backlog needsReplica(String why) {
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, why, partitions);
+    }
+
+    /** The same with a number of partitions. */
+    public Backlog partitions(int count) {
+        return new Backlog(waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, needsReplica, count);
     }
 }

@@ -46,4 +46,14 @@ public interface QueueConsumer {
 
     /** Frees the connections of {@link #backlog} until its next call. */
     default void closeBacklog() {}
+
+    /** Whether the application has stopped or paused the consumption in this process. Replicas would not help then. Must not block. */
+    default boolean isStopped() {
+        return false;
+    }
+
+    /** As {@link Backlog#needsReplica()}, for a reason that only this process may know. Must not block. */
+    default String needsReplica() {
+        return "";
+    }
 }

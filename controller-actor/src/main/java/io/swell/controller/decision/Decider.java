@@ -78,7 +78,12 @@ final class Decider {
             return hold(DecisionReason.NO_REPORTS, ScalingDelay.NONE);
         }
         if (!queue.problem().isEmpty()) {
-            return hold(DecisionReason.BACKLOG_UNKNOWN, ScalingDelay.NONE);
+            return current == 0 && queue.worker().keepsOne()
+                    ? scaleTo(1, DecisionReason.BACKLOG_UNKNOWN, ScalingDelay.NONE)
+                    : hold(DecisionReason.BACKLOG_UNKNOWN, ScalingDelay.NONE);
+        }
+        if (current == 0 && queue.worker().isStopped()) {
+            return hold(DecisionReason.LISTENER_STOPPED, ScalingDelay.NONE);
         }
         if (startsFromZero()) {
             return startFirst();

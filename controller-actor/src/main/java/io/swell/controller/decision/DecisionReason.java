@@ -24,6 +24,8 @@ public enum DecisionReason {
     NOTHING_RUNS,
     /** The backlog of a worker or scale target cannot be read. */
     BACKLOG_UNKNOWN,
+    /** No replica runs, and the application has stopped the listener in every process. */
+    LISTENER_STOPPED,
     /** Another number is wanted, but the last change is too recent. */
     WAITS_BETWEEN_CHANGES,
     /** No process reports. */

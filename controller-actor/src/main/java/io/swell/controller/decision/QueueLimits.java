@@ -20,7 +20,8 @@ public record QueueLimits(
         long pauseMicros,
         List<Integer> allowedSizes,
         String warning,
-        OptionalLong deadJobs) {
+        OptionalLong deadJobs,
+        WorkerTraits worker) {
 
     /** For a deployment that is called. */
     public static final QueueLimits NONE = unknown("");
@@ -30,7 +31,11 @@ public record QueueLimits(
             unknown("hosted is false, and no process has offered a target yet (Swell.scale)");
 
     public static QueueLimits unknown(String problem) {
-        return new QueueLimits(problem, Integer.MAX_VALUE, 0, List.of(), "", OptionalLong.empty());
+        return unknown(problem, WorkerTraits.NONE);
+    }
+
+    public static QueueLimits unknown(String problem, WorkerTraits worker) {
+        return new QueueLimits(problem, Integer.MAX_VALUE, 0, List.of(), "", OptionalLong.empty(), worker);
     }
 
     /** What an operator should know; empty for nothing. */
@@ -38,9 +43,9 @@ public record QueueLimits(
         return problem.isEmpty() ? warning : problem;
     }
 
-    /** The wanted number, at most the useful one, rounded up to an allowed size within the bounds. */
+    /** The wanted number, at least what the queue needs and at most what is useful, rounded up to an allowed size within the bounds. */
     int fit(int wanted, ReplicaBounds bounds) {
-        int useful = Math.min(wanted, Math.max(1, usefulReplicas));
+        int useful = Math.min(Math.max(wanted, worker.keepsOne() ? 1 : 0), Math.max(1, usefulReplicas));
         if (allowedSizes.isEmpty()) {
             return useful;
         }

@@ -23,28 +23,29 @@ final class BottleneckText {
 
     private BottleneckText() {}
 
-    static String of(Bottleneck bottleneck, Optional<Finding> finding, ProcessorUse use) {
+    /** @param unit {@code request} or {@code job} */
+    static String of(Bottleneck bottleneck, Optional<Finding> finding, ProcessorUse use, String unit) {
         String cause =
                 switch (bottleneck) {
-                    case PROCESSORS -> processors(use);
+                    case PROCESSORS -> processors(use, unit);
                     case BEHIND_HANDLER ->
                         "the limit is behind the handler, such as a database or a lock, so more replicas do not help";
                 };
-        return finding.map(found -> numbers(found) + "; ").orElse("") + cause;
+        return finding.map(found -> numbers(found, unit) + "; ").orElse("") + cause;
     }
 
-    private static String numbers(Finding finding) {
+    private static String numbers(Finding finding, String unit) {
         String before = number(finding.fewer().rate());
         String after = number(finding.more().rate()) + "/s";
         String answers = Math.abs(finding.gain() - 1) < SAME
                 ? "stayed at " + after
                 : (finding.gain() < 1 ? "fell from " : "rose only from ") + before + " to " + after;
         return "from " + number(finding.fewer().atOnce()) + " to "
-                + number(finding.more().atOnce()) + " concurrent requests, throughput " + answers + " and took "
+                + number(finding.more().atOnce()) + " concurrent " + unit + "s, throughput " + answers + " and took "
                 + number(finding.slowdown()) + " times as long";
     }
 
-    private static String processors(ProcessorUse use) {
+    private static String processors(ProcessorUse use, String unit) {
         List<HostUse> hosts = use.usedUp();
         double used = hosts.stream().mapToDouble(HostUse::cpu).sum();
         double all = hosts.stream().mapToDouble(HostUse::processors).sum();
@@ -53,7 +54,7 @@ final class BottleneckText {
                 + ", so more replicas help only on other nodes"
                 + (use.slotLimit() == 0
                         ? ""
-                        : "; at most " + use.slotLimit() + " requests run concurrently, to protect "
+                        : "; at most " + use.slotLimit() + " " + unit + "s run concurrently, to protect "
                                 + (hosts.size() > 1 ? "the nodes" : "the node"));
     }
 

@@ -115,7 +115,10 @@ public final class DecisionText {
             case OUT_OF_BOUNDS -> decision.target() < decision.before() ? limited() : raised();
             case COLD_START -> coldStart();
             case NOTHING_RUNS -> nothingRuns();
-            case BACKLOG_UNKNOWN -> basis.queue().problem() + "; replicas are kept";
+            case BACKLOG_UNKNOWN ->
+                basis.queue().problem()
+                        + (decision.changesTarget() ? "; one replica runs meanwhile" : "; replicas are kept");
+            case LISTENER_STOPPED -> "the application has stopped or paused the listener";
             case WAITS_BETWEEN_CHANGES ->
                 needed() + "; waits " + time(basis.delay().ofMicros()) + " after the last change, "
                         + time(basis.delay().lastedMicros()) + " so far (min-time-between-changes)";
@@ -180,6 +183,10 @@ public final class DecisionText {
     private String needed() {
         Wanted wanted = basis.wanted();
         int whole = WholeReplicas.up(wanted.desired());
+        String needsReplica = basis.queue().worker().needsReplica();
+        if (whole == 0 && wanted.replicas() == 1 && !needsReplica.isEmpty()) {
+            return load() + ", but one replica stays, since " + needsReplica;
+        }
         boolean isCapped =
                 whole > wanted.replicas() && wanted.replicas() >= basis.queue().usefulReplicas();
         boolean isRounded =
@@ -219,7 +226,7 @@ public final class DecisionText {
     private String load() {
         Load load = basis.load();
         if (load.assumed() == 0) {
-            return "no requests" + span(load);
+            return "no " + unit() + "s" + span(load);
         }
         String how =
                 switch (basis.config().aggregationFunction()) {
@@ -278,7 +285,7 @@ public final class DecisionText {
         if (decision.changesTarget()) {
             return "no replica runs, and " + needed();
         }
-        return decision.target() == 0 ? "no requests, and min-replicas is 0" : "no replica runs yet";
+        return decision.target() == 0 ? "no " + unit() + "s, and min-replicas is 0" : "no replica runs yet";
     }
 
     private String noReports() {
@@ -294,12 +301,16 @@ public final class DecisionText {
         }
         boolean more = basis.load().assumed() < basis.load().ongoing();
         return " (" + coverage.fresh() + " of " + processes(coverage.known()) + " report, the others are assumed to "
-                + (more ? "have no requests)" : "run at target-ongoing-requests)");
+                + (more ? "have no " + unit() + "s)" : "run at target-ongoing-requests)");
     }
 
-    private static String requests(double count) {
+    private String requests(double count) {
         String number = number(count);
-        return number + (number.equals("1") ? " request" : " requests");
+        return number + " " + unit() + (number.equals("1") ? "" : "s");
+    }
+
+    private String unit() {
+        return basis.queue().worker().jobOr("request");
     }
 
     private static String processes(int count) {

@@ -52,9 +52,10 @@ final class DeploymentStatuses {
         FleetView view = fleet.of(config.id());
         DeploymentScaler scaler = autoscaler.of(config.id());
         String trouble = scaler.policyTrouble();
+        String unit = scaler.queue().worker().jobOr("request");
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
                 ? ""
-                : "none of the last " + load.failuresInARow() + " requests succeeded";
+                : "none of the last " + load.failuresInARow() + " " + unit + "s succeeded";
         Decision latest = autoscaler.explain(config.id(), nowMicros);
         Explanation why = DecisionText.present(latest, view.limit());
         return new DeploymentStatus(
@@ -89,6 +90,7 @@ final class DeploymentStatuses {
     private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {
         return watch.recent(nowMicros).map(recent -> {
             ProcessorUse use = fleet.processors(config.id());
+            String unit = autoscaler.of(config.id()).queue().worker().jobOr("request");
             Optional<Bottleneck> bottleneck = Bottleneck.of(watch.finding(), use);
             return new Performance(
                     recent.rate(),
@@ -97,7 +99,7 @@ final class DeploymentStatuses {
                     recent.perRequest(recent.workedSeconds()),
                     bottleneck.map(Bottleneck::code).orElse(""),
                     bottleneck
-                            .map(found -> BottleneckText.of(found, watch.finding(), use))
+                            .map(found -> BottleneckText.of(found, watch.finding(), use, unit))
                             .orElse(""),
                     BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)),
                     Optional.of(sizing(config, recent, use)));
@@ -106,7 +108,7 @@ final class DeploymentStatuses {
 
     private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
         DeploymentScaler scaler = autoscaler.of(config.id());
-        SlotText text = new SlotText(config, scaler.slots(), fleet.hasWorkers(config.id()));
+        SlotText text = new SlotText(config, scaler.slots(), scaler.queue().worker());
         boolean isBehindHandler =
                 Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return new ClusterStatus.ReplicaSizing(

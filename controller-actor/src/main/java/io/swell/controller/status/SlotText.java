@@ -2,6 +2,7 @@ package io.swell.controller.status;
 
 import io.swell.controller.bottleneck.Window;
 import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.DeploymentConfig;
@@ -23,10 +24,12 @@ final class SlotText {
     private final DeploymentConfig config;
     private final DeploymentSlots slots;
     private final CallProfile calls;
-    private final boolean isWorker;
+    private final WorkerTraits worker;
+    private final String unit;
 
-    SlotText(DeploymentConfig config, DeploymentSlots slots, boolean isWorker) {
-        this.isWorker = isWorker;
+    SlotText(DeploymentConfig config, DeploymentSlots slots, WorkerTraits worker) {
+        this.worker = worker;
+        this.unit = worker.jobOr("call");
         this.config = config;
         this.slots = slots;
         this.calls = slots.profile();
@@ -39,10 +42,11 @@ final class SlotText {
         }
         String takes = "a replica takes " + (slots.present() < slots.reach() ? "up to " : "") + slots.reach();
         return switch (slots.limit()) {
-            case FIXED -> times() + "; " + takes + " (max-ongoing-requests)";
+            case FIXED -> times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
             case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
             case CPU -> times() + ", so " + takes;
-            case CONTENTION -> "more calls only wait for each other, as for a lock or a connection, so " + takes;
+            case CONTENTION ->
+                "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
             case HEAP -> "the heap has run short, so " + takes;
         };
     }
@@ -60,20 +64,51 @@ final class SlotText {
             return "";
         }
         int fitting = Math.min(USUAL_BOUND, slots.fitting());
-        String cost = fitting >= (long) FAR_OFF * slots.present()
-                ? ofTooFew(recent, fitting, running, target, nodeCpu)
-                : ofTooMany(recent, fitting, running);
-        return cost.isEmpty()
-                ? ""
-                : times() + ", but a replica takes " + slots.present() + cost + ": set swell.deployments." + config.id()
-                        + ".max-ongoing-requests = auto"
-                        + (isWorker ? " (for a Spring listener, a number up to " + fitting + ")" : "");
+        boolean isTooFew = fitting >= (long) FAR_OFF * slots.present();
+        int partitions = partitions();
+        int useful = Math.min(fitting, partitions);
+        String cost =
+                isTooFew ? ofTooFew(recent, useful, running, target, nodeCpu) : ofTooMany(recent, fitting, running);
+        if (cost.isEmpty()) {
+            return "";
+        }
+        String finding = times() + ", but a replica takes " + slots.present() + cost + ": ";
+        String cure = isListener()
+                ? "set the listener's concurrency to " + (isTooFew ? "at most " : "") + useful
+                : "set swell.deployments." + config.id() + ".max-ongoing-requests = auto";
+        if (!isTooFew) {
+            return finding + cure;
+        } else if (worker.partitions() == 0) {
+            return finding
+                    + cure
+                    + (isListener() && slots.present() == 1 ? "; more than one consumer ends the queue's order" : "");
+        }
+        String limit = partitions == 1
+                ? "its only partition runs one job at a time"
+                : "each of its " + partitions + " partitions runs one job at a time";
+        boolean allHaveSlots = partitions <= (long) slots.present() * running;
+        return finding + (allHaveSlots && queues(recent, running) ? "add partitions, since " : cure + "; ") + limit;
+    }
+
+    private boolean isListener() {
+        return worker.kind() == WorkerTraits.Kind.LISTENER;
+    }
+
+    /** Whether work waits for slots or partitions, and not for a CPU. */
+    private boolean queues(Window recent, int running) {
+        double usable = Math.min((double) slots.present() * Math.max(1, running), partitions());
+        return recent.atOnce() / usable > 0.8
+                && recent.waitedSeconds() > recent.workedSeconds()
+                && slots.busyByCpu(recent.atOnce()) < running / 2.0;
+    }
+
+    private int partitions() {
+        return worker.partitions() == 0 ? Integer.MAX_VALUE : worker.partitions();
     }
 
     private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu) {
         double full = recent.atOnce() / slots.present() / Math.max(1, running);
         double byCpu = slots.busyByCpu(recent.atOnce());
-        boolean queues = full > 0.8 && recent.waitedSeconds() > recent.workedSeconds() && byCpu < running / 2.0;
         double unserved = Math.max(1, (double) recent.arrivals() / Math.max(1, recent.answers()));
         int enough = (int) Math.max(
                 config.autoscaling().minReplicas(),
@@ -81,7 +116,7 @@ final class SlotText {
         // A proportional policy would keep its replicas with any number of slots.
         boolean wastes = full > 0.25 && target > 2 * enough && !ReplicaNeed.isProportional(config.autoscaling());
         int saved = nodes(target, nodeCpu) - nodes(enough, nodeCpu);
-        return (queues ? ", so calls queue while the CPU is idle" : "")
+        return (queues(recent, running) ? ", so " + unit + "s queue while the CPU is idle" : "")
                 + (wastes && saved > 0
                         ? "; about " + enough + " of its " + target + " replicas would do, which saves " + saved
                                 + (saved == 1 ? " node" : " nodes")
@@ -105,7 +140,7 @@ final class SlotText {
     }
 
     private String times() {
-        return "a call computes for " + duration(calls.cpuSeconds()) + " and waits for "
+        return "a " + unit + " computes for " + duration(calls.cpuSeconds()) + " and waits for "
                 + duration(calls.waitSeconds());
     }
 

@@ -29,9 +29,46 @@ class QueueLimitsTest {
                 .says("holds 4: the server is away; replicas are kept");
     }
 
+    private static Timeline atZero(String problem, String needsReplica, boolean isStopped) {
+        Timeline timeline =
+                Timeline.of(deployment().bounds(0, 20).initial(0).delays(0, 0).config());
+        WorkerTraits traits = new WorkerTraits(WorkerTraits.Kind.LISTENER, needsReplica, isStopped, 0);
+        timeline.state().limit(QueueLimits.unknown(problem, traits));
+        return timeline;
+    }
+
+    @Test
+    void keepsOneReplicaWhileTheQueueNeedsIt() {
+        Timeline timeline = atZero("", "it seeks", false).at(1).demand(0).scalesTo(1);
+        timeline.at(5_000).demand(0).holds(1);
+        assertThat(DecisionText.of(timeline.state().explain()))
+                .contains("no jobs", "but one replica stays, since it seeks");
+
+        timeline.state().limit(QueueLimits.NONE);
+        timeline.at(5_001).demand(0).scalesTo(0);
+    }
+
+    @Test
+    void startsOneReplicaIfTheBacklogCannotBeRead() {
+        atZero("refused", "refused", false)
+                .at(1)
+                .demand(0)
+                .scalesTo(1)
+                .at(2)
+                .demand(0)
+                .holds(1);
+        atZero("not read yet", "", false).at(1).demand(0).holds(0);
+    }
+
+    @Test
+    void startsNoReplicaForAStoppedListener() {
+        atZero("", "it seeks", true).at(1).demand(50).holds(0, DecisionReason.LISTENER_STOPPED);
+        atZero("refused", "refused", true).at(1).demand(50).holds(0);
+    }
+
     @Test
     void addsNoReplicasThatWouldGetNoWork() {
-        Timeline timeline = within(new QueueLimits("", 8, 0, List.of(), "", OptionalLong.empty()))
+        Timeline timeline = within(new QueueLimits("", 8, 0, List.of(), "", OptionalLong.empty(), WorkerTraits.NONE))
                 .at(1)
                 .demand(100)
                 .scalesTo(8);
@@ -42,7 +79,7 @@ class QueueLimitsTest {
 
     @Test
     void pausesAfterEachChange() {
-        within(new QueueLimits("", 100, 60_000_000, List.of(), "", OptionalLong.empty()))
+        within(new QueueLimits("", 100, 60_000_000, List.of(), "", OptionalLong.empty(), WorkerTraits.NONE))
                 .at(1)
                 .demand(12)
                 .scalesTo(6)
@@ -62,7 +99,7 @@ class QueueLimitsTest {
 
     @Test
     void roundsUpToAnAllowedSizeWithinTheBounds() {
-        within(new QueueLimits("", 100, 0, List.of(2, 4, 8, 16, 32), "", OptionalLong.empty()))
+        within(new QueueLimits("", 100, 0, List.of(2, 4, 8, 16, 32), "", OptionalLong.empty(), WorkerTraits.NONE))
                 .at(1)
                 .demand(6)
                 .holds(4)

@@ -30,7 +30,7 @@ class BottleneckTextTest {
 
     private static String diagnosis(Optional<Finding> finding, ProcessorUse use) {
         return Bottleneck.of(finding, use)
-                .map(found -> BottleneckText.of(found, finding, use))
+                .map(found -> BottleneckText.of(found, finding, use, "request"))
                 .orElse("");
     }
 

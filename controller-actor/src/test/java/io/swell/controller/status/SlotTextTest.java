@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.bottleneck.Totals;
 import io.swell.controller.bottleneck.Window;
+import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.controller.slots.SlotConfig;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotTextTest {
 
-    private boolean isWorker;
+    private WorkerTraits worker = WorkerTraits.NONE;
     private Window recent = Window.EMPTY;
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
@@ -36,7 +37,7 @@ class SlotTextTest {
         slots.watch(start, true);
         slots.watch(end, true);
         recent = Window.between(start, end, false);
-        return new SlotText(config, slots, isWorker);
+        return new SlotText(config, slots, worker);
     }
 
     @Test
@@ -54,11 +55,24 @@ class SlotTextTest {
                         "a call computes for 3 ms and waits for 600 ms, but a replica takes 5; about 1 of its 18 replicas would do, which saves 4 nodes: set swell.deployments.it.max-ongoing-requests = auto");
     }
 
-    @Test
-    void offersAWorkerANumberTooSinceListenersRefuseAuto() {
-        isWorker = true;
-        assertThat(text("replicas = 2", 1, 0, 99, 400).advice(recent, 2, 2, 2))
-                .endsWith("= auto (for a Spring listener, a number up to 200)");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "WORKER | 0 | 5 | set swell.deployments.it.max-ongoing-requests = auto",
+                "LISTENER | 0 | 5 | set the listener's concurrency to at most 200",
+                "LISTENER | 0 | 1 | set the listener's concurrency to at most 200; more than one consumer ends the queue's order",
+                "LISTENER | 24 | 1 | set the listener's concurrency to at most 24; each of its 24 partitions runs one job at a time",
+                "LISTENER | 10 | 8 | add partitions, since each of its 10 partitions runs one job at a time",
+                "WORKER | 10 | 5 | add partitions, since each of its 10 partitions runs one job at a time"
+            })
+    void fitsItsAdviceToTheQueue(WorkerTraits.Kind kind, int partitions, int slots, String cure) {
+        worker = new WorkerTraits(kind, "", false, partitions);
+        assertThat(text("replicas = 2, max-ongoing-requests = " + slots, 1, 0, 99, 400)
+                        .advice(recent, 2, 2, 2))
+                .isEqualTo("a job computes for 1 ms and waits for 99 ms, but a replica takes " + slots
+                        + ", so jobs queue while the CPU is idle: " + cure);
     }
 
     @Test

@@ -443,6 +443,7 @@ public sealed interface ControllerCommand {
      * @param scaleTarget whether it has a scale target and not a worker
      * @param reading the latest one, if it is the reader
      * @param replicas of the worker in this process; empty from an older version
+     * @param listener empty for other workers, and from an older version
      */
     record OfferBacklog(
             DeploymentId deployment,
@@ -450,8 +451,17 @@ public sealed interface ControllerCommand {
             boolean leaving,
             BacklogReading reading,
             Optional<WorkerHealth> replicas,
+            Optional<ListenerState> listener,
             ActorRef<BacklogCommand> replyTo)
             implements ControllerCommand, WireMessage {}
+
+    /**
+     * The state in one process of a worker whose library takes the jobs.
+     *
+     * @param isStopped whether the application has stopped or paused it
+     * @param needsReplica why the last replica must stay; empty if it may stop
+     */
+    record ListenerState(boolean isStopped, String needsReplica) {}
 
     /**
      * Whether the jobs of some replicas move.
@@ -492,6 +502,8 @@ public sealed interface ControllerCommand {
      * @param resizeFailure why the last change of size failed; empty if it did not
      * @param dead jobs that were given up. Older versions send neither this nor {@code stuck}
      * @param stuck why some jobs do not move; empty if all do
+     * @param needsReplica why the last replica must stay; empty if it may stop. Version 0.5 sends neither this nor {@code partitions}
+     * @param partitions 0 if the queue has none
      */
     record BacklogReading(
             String problem,
@@ -501,7 +513,9 @@ public sealed interface ControllerCommand {
             List<Integer> allowedSizes,
             String resizeFailure,
             long dead,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String stuck) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String stuck,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String needsReplica,
+            int partitions) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public BacklogReading {}
@@ -514,7 +528,7 @@ public sealed interface ControllerCommand {
                 int size,
                 List<Integer> allowedSizes,
                 String resizeFailure) {
-            this(problem, usefulReplicas, pauseMillis, size, allowedSizes, resizeFailure, 0, "");
+            this(problem, usefulReplicas, pauseMillis, size, allowedSizes, resizeFailure, 0, "", "", 0);
         }
 
         public static final BacklogReading NONE = failed("the backlog has not been read yet");

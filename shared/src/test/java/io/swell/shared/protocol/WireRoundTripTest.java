@@ -92,7 +92,7 @@ class WireRoundTripTest {
                             "repeated",
                             "priority")),
             Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
-            Map.entry(ControllerCommand.OfferBacklog.class, List.of("replicas")),
+            Map.entry(ControllerCommand.OfferBacklog.class, List.of("replicas", "listener")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
             Map.entry(ControllerCommand.HostReport.class, List.of("node")),
             Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline", "awaitsCalls")),
@@ -191,7 +191,7 @@ class WireRoundTripTest {
                         prefix + "ControllerCommand$HandlersChecked[process, problems]",
                         prefix + "ControllerCommand$CanaryCounts[directory, deployment, version, tried, others]",
                         prefix
-                                + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, replyTo]",
+                                + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, listener, replyTo]",
                         prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
                         prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
@@ -315,7 +315,7 @@ class WireRoundTripTest {
                 .findFirst()
                 .orElseThrow();
         JsonNode tree = cbor.readTree(SERIALIZATION.serialize(offer).get());
-        ((ObjectNode) tree.get("reading")).remove(List.of("dead", "stuck"));
+        ((ObjectNode) tree.get("reading")).remove(List.of("dead", "stuck", "needsReplica", "partitions"));
 
         ControllerCommand.OfferBacklog arrived = SERIALIZATION
                 .deserialize(cbor.writeValueAsBytes(tree), ControllerCommand.OfferBacklog.class)

@@ -190,8 +190,9 @@ final class WireSamples {
                         true,
                         true,
                         new ControllerCommand.BacklogReading(
-                                "away", 8, 90_000, 4, List.of(1, 2, 4), "refused", 3, "stuck"),
+                                "away", 8, 90_000, 4, List.of(1, 2, 4), "refused", 3, "stuck", "it seeks", 6),
                         Optional.of(new ControllerCommand.WorkerHealth(2, 1, "read-only")),
+                        Optional.of(new ControllerCommand.ListenerState(true, "it holds jobs")),
                         directory.unsafeUpcast()),
                 new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16),
                 new BacklogCommand.StandBy(TERM),

@@ -118,6 +118,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                         isLeaving,
                         reading,
                         Optional.of(setup.replicas().get()),
+                        setup.source().listener(),
                         getContext().getSelf()));
         return this;
     }
@@ -169,11 +170,17 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                 List.of(),
                 "",
                 backlog.dead(),
-                WorkerHealth.NONE.with(backlog.problem()).problem());
+                shortened(backlog.problem()),
+                shortened(backlog.needsReplica()),
+                backlog.partitions());
         return setup.target()
                 .map(TargetResizer::read)
                 .orElse(completedFuture(ofQueue))
                 .thenApply(read -> new ReadEnded(backlog.waiting(), read));
+    }
+
+    static String shortened(String reason) {
+        return WorkerHealth.NONE.with(reason).problem();
     }
 
     private ReadEnded failed(String cause) {

@@ -1,6 +1,8 @@
 package io.swell.node.workers;
 
+import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.worker.Backlog;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Where a deployment's backlog is read. Methods are called one at a time, and may block. */
@@ -12,4 +14,9 @@ interface BacklogSource {
 
     /** Frees connections until the next reading. */
     default void close() {}
+
+    /** Empty unless a library takes the jobs. Unlike the other methods, it is called at any time and does not block. */
+    default Optional<ListenerState> listener() {
+        return Optional.empty();
+    }
 }

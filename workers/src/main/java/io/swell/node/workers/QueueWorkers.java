@@ -18,6 +18,7 @@ import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.worker.Backlog;
@@ -118,6 +119,12 @@ public final class QueueWorkers implements Extension {
             @Override
             public void close() {
                 consumer.closeBacklog();
+            }
+
+            @Override
+            public Optional<ListenerState> listener() {
+                return Optional.of(
+                        new ListenerState(consumer.isStopped(), BacklogActor.shortened(consumer.needsReplica())));
             }
         };
         JobMeter meter = register(deployment, backlog, Optional.empty());
