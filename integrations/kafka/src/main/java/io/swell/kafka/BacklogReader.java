@@ -40,6 +40,10 @@ final class BacklogReader {
     synchronized void close() {
         if (connection != null) {
             connection.admin().close(Duration.ZERO);
+            connection.waiting().close();
+            if (connection.dead() != null) {
+                connection.dead().close();
+            }
         }
     }
 }

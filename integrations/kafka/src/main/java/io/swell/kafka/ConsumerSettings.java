@@ -34,6 +34,9 @@ final class ConsumerSettings {
 
     private static final int ADMIN_TIMEOUT_MILLIS = 5_000;
 
+    /** One batch of the producer's default size. The broker also returns a larger one. */
+    private static final int PROBE_BYTES = 16_384;
+
     /** Below any usual session, also where the broker sets it and the consumer cannot know it. */
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(10);
 
@@ -120,6 +123,18 @@ final class ConsumerSettings {
                 .removeIf(key -> ConsumerConfig.configNames().contains(key)
                         && !AdminClientConfig.configNames().contains(key));
         return connection;
+    }
+
+    /** For a consumer outside of the group, which fetches as little as it can. */
+    Map<String, Object> forProbe() {
+        Map<String, Object> probe = forConnection();
+        probe.computeIfPresent(ConsumerConfig.CLIENT_ID_CONFIG, (key, id) -> id + "-swell-lag");
+        probe.put(ISOLATION_LEVEL_CONFIG, parsed.getString(ISOLATION_LEVEL_CONFIG));
+        probe.put(AUTO_OFFSET_RESET_CONFIG, "none");
+        probe.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        probe.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 0);
+        probe.put(MAX_PARTITION_FETCH_BYTES_CONFIG, PROBE_BYTES);
+        return probe;
     }
 
     Admin newAdmin() {

@@ -3,6 +3,7 @@ package io.swell.kafka;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
+import io.swell.kafka.RecordProbe.Position;
 import io.swell.worker.Backlog;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the lag of a consumer group without joining it, and keeps the group's place while it has no members: it commits where the
- * group is to begin, and commits again what the broker has dropped after {@code offsets.retention.minutes}. Not thread-safe.
+ * group is to begin, and commits again what the broker has dropped after {@code offsets.retention.minutes}. Kafka refuses
+ * that while the group has any member, so the backlog then asks for a replica. Not thread-safe.
  */
 final class GroupLag {
 
@@ -56,6 +60,12 @@ final class GroupLag {
         /** Whether the broker has yet to learn {@code next}. */
         boolean needsCommit;
 
+        /** What a search from {@code next} has found so far. */
+        Position first = new Position(0, false);
+
+        /** Whether the group has committed since the last reading. */
+        boolean hasMoved;
+
         long start;
         long end;
         boolean hasGrown;
@@ -69,8 +79,16 @@ final class GroupLag {
             this.hasLeader = info.leader() != null && !info.leader().isEmpty();
         }
 
+        long position() {
+            return next == null ? start : next.offset();
+        }
+
+        long firstRecord() {
+            return Math.max(position(), first.offset());
+        }
+
         long behind() {
-            return Math.max(0, end - (next == null ? start : next.offset()));
+            return Math.max(0, end - firstRecord());
         }
 
         /** Records that a member could run. */
@@ -90,6 +108,8 @@ final class GroupLag {
 
     private final ConsumerSettings settings;
     private final Admin admin;
+    private final RecordProbe probe;
+    private boolean hasOtherTopics;
 
     /** Null before the first reading. */
     private @Nullable Map<TopicPartition, Partition> last;
@@ -97,6 +117,7 @@ final class GroupLag {
     GroupLag(ConsumerSettings settings, Admin admin) {
         this.settings = settings;
         this.admin = admin;
+        this.probe = new RecordProbe(settings);
     }
 
     /** Commits nothing. */
@@ -107,8 +128,15 @@ final class GroupLag {
     Backlog read() throws ExecutionException, InterruptedException {
         List<String> problems = new ArrayList<>();
         List<Partition> partitions = readPartitions(problems);
+        skipToRecords(partitions);
         last = partitions.stream().collect(toMap(each -> each.id, each -> each));
-        commit(partitions);
+        String needsReplica = problems.isEmpty() ? "" : problems.get(0); // a consumer may create a missing topic
+        if (!commit(partitions)) {
+            needsReplica = "group " + settings.group() + " lacks offsets that only a member can commit";
+        }
+        if (isShared()) {
+            needsReplica = "group " + settings.group() + " also reads other topics, so Swell cannot keep its offsets";
+        }
         long waiting = 0;
         List<AssignorKind.Lagging> lagging = new ArrayList<>();
         for (Partition partition : partitions) {
@@ -123,10 +151,60 @@ final class GroupLag {
         return Backlog.of(waiting)
                 .usefulReplicas(settings.assignor().usefulMembers(lagging))
                 .minTimeBetweenChanges(BETWEEN_CHANGES)
+                .needsReplica(needsReplica)
+                .partitions(partitions.size())
                 .problem(
                         problems.size() <= 1
                                 ? String.join("", problems)
                                 : problems.get(0) + " (and " + (problems.size() - 1) + " more)");
+    }
+
+    /** Searches only where the group stands still, since a search fetches records. */
+    private void skipToRecords(List<Partition> partitions) {
+        for (Partition partition : partitions) {
+            Partition before = last == null ? null : last.get(partition.id);
+            if (before != null && before.topicId.equals(partition.topicId)) {
+                partition.hasMoved = before.position() != partition.position();
+                if (!partition.hasMoved && before.first.offset() <= partition.end) {
+                    partition.first = before.first;
+                }
+            }
+        }
+        Map<TopicPartition, Position> found = probe.search(partitions.stream()
+                .filter(each -> each.lag() > 0 && !each.hasMoved && !each.first.isRecord())
+                .collect(toMap(each -> each.id, each -> new RecordProbe.Range(each.firstRecord(), each.end))));
+        partitions.forEach(each -> each.first = found.getOrDefault(each.id, each.first));
+    }
+
+    /**
+     * Whether members of the group read other topics. The broker then drops the offsets of topics without a member, and accepts no
+     * commit from outside. No member has partitions during a rebalance, so the last answer stays.
+     */
+    private boolean isShared() throws ExecutionException, InterruptedException {
+        Collection<MemberDescription> members = List.of();
+        try {
+            members = requireNonNull(admin.describeConsumerGroups(List.of(settings.group()))
+                            .describedGroups()
+                            .get(settings.group()))
+                    .get()
+                    .members();
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof GroupIdNotFoundException)) {
+                throw e;
+            }
+        }
+        List<String> topics = members.stream()
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .map(TopicPartition::topic)
+                .toList();
+        if (members.isEmpty() || !topics.isEmpty()) {
+            hasOtherTopics = !settings.topics().containsAll(topics);
+        }
+        return hasOtherTopics;
+    }
+
+    void close() {
+        probe.close();
     }
 
     /** All records after the group's offsets at the last reading, also those behind a stuck one. */
@@ -227,11 +305,12 @@ final class GroupLag {
         return settings.reset().equals("latest") || settings.reset().startsWith(BY_DURATION);
     }
 
-    private void commit(List<Partition> partitions) throws ExecutionException, InterruptedException {
+    /** Returns whether the broker now has every offset. */
+    private boolean commit(List<Partition> partitions) throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         partitions.stream().filter(each -> each.needsCommit).forEach(each -> offsets.put(each.id, each.next));
         if (offsets.isEmpty()) {
-            return;
+            return true;
         }
         try {
             admin.alterConsumerGroupOffsets(settings.group(), offsets).all().get();
@@ -239,10 +318,12 @@ final class GroupLag {
                     "Committed offsets that a group without members lacked. group={} partitions={}",
                     settings.group(),
                     offsets.size());
+            return true;
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof UnknownMemberIdException)) { // else it has members, which commit themselves
+            if (!(e.getCause() instanceof UnknownMemberIdException)) {
                 throw e;
             }
+            return false; // the group has members
         }
     }
 

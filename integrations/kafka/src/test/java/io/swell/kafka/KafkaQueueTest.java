@@ -115,11 +115,11 @@ public class KafkaQueueTest {
         String[] values = IntStream.range(0, 3_000).mapToObj(i -> "v" + i).toArray(String[]::new);
         topic.add(1, values);
         KafkaQueue<String, String> reader = opened(topic.queue(""));
-        assertThat(reader.backlog()).isEqualTo(backlog(3_000, 1));
+        assertThat(lag(reader)).isEqualTo(backlog(3_000, 1));
         assertThat(topic.committed(1)).isEqualTo(-1);
 
         assertThat(replica(topic.queue("")).workUntil(3_000)).containsExactly(values);
-        eventually().until(reader::backlog, backlog(0, 0)::equals);
+        eventually().until(() -> lag(reader), backlog(0, 0)::equals);
     }
 
     @Test
@@ -180,7 +180,7 @@ public class KafkaQueueTest {
         eventually().untilAsserted(() -> {
             assertThat(replica.work()).containsExactly("d");
             Backlog backlog = reader.backlog();
-            assertThat(backlog.problem("")).isEqualTo(backlog(1, 0));
+            assertThat(backlog.problem("").partitions(0)).isEqualTo(backlog(1, 0));
             assertThat(backlog.problem())
                     .matches("partition topic\\d+-0 is stuck at offset 0, which failed \\d+ times: .*no such customer");
         });
@@ -190,7 +190,7 @@ public class KafkaQueueTest {
         ConsumerRecord<String, String> poison = mended.next();
         assertThat(reader.backlog().problem()).contains("is stuck");
         mended.finish(poison);
-        eventually().until(reader::backlog, backlog(3, 1)::equals);
+        eventually().until(() -> lag(reader), backlog(3, 1)::equals);
     }
 
     @ParameterizedTest
@@ -208,7 +208,7 @@ public class KafkaQueueTest {
 
         Picky.IS_MENDED.set(true);
         assertThat(replica.workUntil(4)).containsExactly("a", "c", "garbled", "b");
-        eventually().until(reader::backlog, backlog(0, 0)::equals);
+        eventually().until(() -> lag(reader), backlog(0, 0)::equals);
     }
 
     @Test
@@ -222,7 +222,7 @@ public class KafkaQueueTest {
 
         Replica replica = replica(topic.queue(PICKY).withBackoff(QUICK).withDeadLetters(dead.name(), 2));
         assertThat(replica.workUntil(2)).containsExactly("a", "b");
-        eventually().until(reader::backlog, backlog(0, 0).dead(2)::equals);
+        eventually().until(() -> lag(reader), backlog(0, 0).dead(2)::equals);
 
         Picky.IS_MENDED.set(true);
         Replica again = replica(reader.deadRecords());
@@ -235,7 +235,7 @@ public class KafkaQueueTest {
                         "swell-origin: " + topic.name() + "-0@0",
                         "swell-error: IllegalStateException: no such customer");
         assertThat(again.workUntil(2)).containsExactly("poison", "garbled");
-        eventually().until(reader::backlog, backlog(0, 0)::equals);
+        eventually().until(() -> lag(reader), backlog(0, 0)::equals);
     }
 
     @Test
@@ -260,11 +260,11 @@ public class KafkaQueueTest {
                 .send(new ProducerRecord<>(topic.name(), 0, yesterday, "key", "old"))
                 .get();
         KafkaQueue<String, String> reader = opened(topic.queue(settings));
-        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+        assertThat(lag(reader)).isEqualTo(backlog(0, 0));
 
         topic.add(0, "new");
 
-        assertThat(reader.backlog()).isEqualTo(backlog(1, 1));
+        assertThat(lag(reader)).isEqualTo(backlog(1, 1));
         assertThat(replica(topic.queue(settings)).workUntil(1)).containsExactly("new");
     }
 
@@ -277,7 +277,7 @@ public class KafkaQueueTest {
         KafkaQueue<String, String> reader =
                 opened(new KafkaQueue<>(topic.settings("auto.offset.reset=latest"), unread.name()));
 
-        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+        assertThat(lag(reader)).isEqualTo(backlog(0, 0));
     }
 
     /** This protocol is sticky, so the first member keeps the only partition. */
@@ -324,7 +324,7 @@ public class KafkaQueueTest {
 
         cluster.admin().deleteConsumerGroups(List.of(topic.name())).all().get();
 
-        assertThat(reader.backlog()).isEqualTo(backlog(0, 0));
+        assertThat(lag(reader)).isEqualTo(backlog(0, 0));
         assertThat(topic.committed(0)).isEqualTo(2);
     }
 
@@ -389,7 +389,43 @@ public class KafkaQueueTest {
 
         assertThat(replica(topic.queue("isolation.level=read_committed")).workUntil(1))
                 .containsExactly("committed");
-        eventually().until(reader::backlog, backlog(0, 0)::equals);
+        eventually().until(() -> lag(reader), backlog(0, 0)::equals);
+    }
+
+    @Test
+    void markersAndAbortedRecordsAreNoBacklog() throws Exception {
+        Topic topic = cluster.topic(1);
+        KafkaQueue<String, String> reader = opened(topic.queue("isolation.level=read_committed"));
+        try (var producer = Cluster.newProducer(cluster.broker(), Map.of("transactional.id", topic.name()))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic.name(), "committed")).get();
+            producer.commitTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic.name(), "aborted")).get();
+            producer.abortTransaction();
+        }
+        eventually().until(() -> reader.backlog().waiting() == 4);
+
+        commit(topic, 1); // as a consumer that commits only past records
+        eventually().until(() -> reader.backlog().waiting() == 0);
+        topic.add(0, "later");
+        eventually().until(() -> reader.backlog().waiting() == 1);
+    }
+
+    @Test
+    void aGroupThatAlsoReadsOtherTopicsNeedsAReplica() throws Exception {
+        Topic topic = cluster.topic(2);
+        Topic other = cluster.topic(1);
+        KafkaQueue<String, String> reader = opened(topic.queue("auto.offset.reset=latest"));
+        Replica stranger = replica(other.queue("group.id=" + topic.name()));
+        eventually().until(() -> topic.shares().equals(List.of(1)));
+        assertThat(reader.backlog().needsReplica()).contains("also reads other topics");
+        assertThat(reader.backlog().partitions()).isEqualTo(2);
+
+        stranger.queue.close();
+        eventually().until(() -> reader.backlog().needsReplica().isEmpty());
+        assertThat(topic.committed(1)).isZero();
     }
 
     /** Neither ranges nor turns would part them: they have the same number in their topics, and an even distance among all. */
@@ -401,11 +437,11 @@ public class KafkaQueueTest {
         other.add(0, "b");
         KafkaQueue<String, String> byRange =
                 opened(new KafkaQueue<>(one.settings(ASSIGNOR + "RangeAssignor"), one.name(), other.name()));
-        assertThat(byRange.backlog()).isEqualTo(backlog(2, 1));
+        assertThat(lag(byRange)).isEqualTo(backlog(2, 1));
 
         Replica first = replica(new KafkaQueue<>(one.settings(""), one.name(), other.name()));
         Replica second = replica(new KafkaQueue<>(one.settings(""), one.name(), other.name()));
-        assertThat(first.queue.backlog()).isEqualTo(backlog(2, 2));
+        assertThat(lag(first.queue)).isEqualTo(backlog(2, 2));
         eventually().until(() -> one.shares().equals(List.of(2, 2)));
 
         assertThat(List.of(first.next().value(), second.next().value())).containsExactlyInAnyOrder("a", "b");
@@ -436,6 +472,10 @@ public class KafkaQueueTest {
                 .alterConsumerGroupOffsets(topic.name(), Map.of(topic.partition(0), new OffsetAndMetadata(offset)))
                 .all()
                 .get();
+    }
+
+    private static Backlog lag(KafkaQueue<?, ?> queue) throws Exception {
+        return queue.backlog().partitions(0).needsReplica("");
     }
 
     private static Backlog backlog(long waiting, int usefulReplicas) {
