@@ -47,8 +47,8 @@ final class ReportAnswers {
         updateExpected();
         if (receipt instanceof Receipt.Held held) {
             Duration wait = untilNext(report, nowMicros);
-            answers.add(
-                    new Answer(message.pusher(), new PusherCommand.ReportAcknowledged(term, held.sequence(), wait)));
+            answers.add(new Answer(
+                    message.pusher(), new PusherCommand.ReportAcknowledged(term, held.sequence(), wait, true)));
         } else if (receipt instanceof Receipt.BaseMissing missing) {
             Duration wait = untilNext(report, nowMicros);
             answers.add(new Answer(message.pusher(), new PusherCommand.SnapshotNeeded(term, missing.sequence(), wait)));

@@ -22,6 +22,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import io.swell.testsupport.FreePorts;
+import io.swell.testsupport.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,7 +164,7 @@ class AgedControllerTest {
     }
 
     private void report(ProcessId process, TestProbe<HostCommand> host, long sequence, List<HostedReplica> replicas) {
-        controller.tell(new HostReport(
+        controller.tell(Messages.hostReport(
                 process,
                 HostReport.EVERYTHING,
                 sequence,

@@ -169,7 +169,7 @@ class ControllerActorTest {
 
         cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL, true));
     }
 
     @Test
@@ -191,7 +191,7 @@ class ControllerActorTest {
         cluster.push(controller, stranger);
         cluster.push(controller, cluster.queued(2, MetricsReport.SNAPSHOT, 0));
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL, true));
     }
 
     @Test
@@ -228,7 +228,7 @@ class ControllerActorTest {
                         "",
                         new RoutingLimits(3, -1, Optional.empty()),
                         false,
-                        List.of(new ReplicaAddress(start.replica(), cluster.replicaRef)),
+                        List.of(new ReplicaAddress(start.replica(), cluster.replicaRef, false)),
                         List.of()));
     }
 
@@ -287,7 +287,12 @@ class ControllerActorTest {
         controller.tell(new ControllerCommand.GetHosts(cluster.process.address(), asker.getRef()));
 
         asker.expectMessage(new HostsAnswer(
-                List.of(new HostStatus(cluster.process.address(), 1, Map.of("cpu", 8.0), Map.of("cpu", 8 - 1.0 / 256))),
+                List.of(new HostStatus(
+                        cluster.process.address(),
+                        1,
+                        Map.of("cpu", 8.0),
+                        Map.of("cpu", 8 - 1.0 / 256),
+                        Optional.empty())),
                 true));
         asker.expectMessage(new HostsAnswer(List.of(), true));
     }

@@ -33,6 +33,7 @@ import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.transport.ServiceKeys;
 import io.swell.testsupport.ManualClock;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +156,7 @@ public final class ControllerFixture implements AutoCloseable {
             long sequence,
             List<HostedReplica> replicas,
             List<ReplicaId> removed) {
-        controller.tell(new HostReport(
+        controller.tell(Messages.hostReport(
                 process, base, sequence, 0, 1, Map.of("cpu", 8.0), false, replicas, removed, host.getRef()));
     }
 
@@ -164,7 +165,7 @@ public final class ControllerFixture implements AutoCloseable {
     }
 
     public HostedReplica hosted(ReplicaId replica, String version, ReplicaPhase phase) {
-        return new HostedReplica(replica, version, phase, "", replicaRef, OptionalInt.empty(), 0, "");
+        return Messages.hostedReplica(replica, version, phase, "", replicaRef, OptionalInt.empty(), 0, "");
     }
 
     /** Expects this acknowledgement; skips orders that come first. */

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,7 @@ class ControllerHostsTest {
         cluster.introduced(controller);
         var b = cluster.hosted(new ReplicaId(ECHO, "b"), "v1", ReplicaPhase.RUNNING);
 
-        controller.tell(new HostReport(
+        controller.tell(Messages.hostReport(
                 new ProcessId("10.9.9.9:1", 1),
                 HostReport.EVERYTHING,
                 1,

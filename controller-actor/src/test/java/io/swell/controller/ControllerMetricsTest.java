@@ -14,6 +14,7 @@ import io.swell.shared.protocol.ControllerCommand.MetricSum;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -101,7 +102,7 @@ class ControllerMetricsTest {
     }
 
     private static HostMetrics backlog(ProcessId host, long sequence, double sum) {
-        return new HostMetrics(host, sequence, 0, 1, List.of(new MetricSum(ECHO, "backlog", 1, sum)));
+        return Messages.hostMetrics(host, sequence, 0, 1, List.of(new MetricSum(ECHO, "backlog", 1, sum)));
     }
 
     private int target() {

@@ -20,6 +20,7 @@ import io.swell.shared.protocol.ControllerCommand.ScaleByHand;
 import io.swell.shared.protocol.DeploymentAnswer;
 import io.swell.shared.protocol.OrderAnswer;
 import io.swell.shared.protocol.StatusPage;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ class DeploymentStatusesTest {
         HostedReplica running = cluster.hosted(cluster.expectStart(), ReplicaPhase.RUNNING);
         cluster.report(
                 controller,
-                List.of(new HostedReplica(
+                List.of(Messages.hostedReplica(
                         running.replica(),
                         running.version(),
                         running.phase(),

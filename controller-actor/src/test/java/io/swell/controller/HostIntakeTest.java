@@ -11,6 +11,7 @@ import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReportReceived;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +90,11 @@ class HostIntakeTest {
     }
 
     private HostReport report(ProcessId process, long base, long sequence, int part, int parts) {
-        return new HostReport(
+        return Messages.hostReport(
                 process, base, sequence, part, parts, Map.of("cpu", 8.0), false, List.of(), List.of(), host.getRef());
     }
 
     private static HostMetrics nothingRecorded(ProcessId process) {
-        return new HostMetrics(process, 1, 0, 1, List.of());
+        return Messages.hostMetrics(process, 1, 0, 1, List.of());
     }
 }

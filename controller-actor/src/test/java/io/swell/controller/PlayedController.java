@@ -21,6 +21,7 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.report.ProcessReports;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -119,7 +120,7 @@ final class PlayedController {
     }
 
     private HostReport hostReport() {
-        return new HostReport(
+        return Messages.hostReport(
                 HOST,
                 HostReport.EVERYTHING,
                 ++hostReports,
@@ -137,7 +138,7 @@ final class PlayedController {
         if (operation instanceof ReplicaOperation.Start start) {
             replicas.put(
                     id,
-                    new HostedReplica(
+                    Messages.hostedReplica(
                             id,
                             start.template().version(),
                             ReplicaPhase.RUNNING,

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.UnheardChanges;
+import io.swell.testsupport.Messages;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -57,7 +58,7 @@ final class ReportingHost {
 
     void put(String suffix, ReplicaPhase phase) {
         ReplicaId id = new ReplicaId(ECHO, suffix);
-        replicas.put(id, new HostedReplica(id, "v1", phase, DETAIL, refs.replica, OptionalInt.empty(), 0, ""));
+        replicas.put(id, Messages.hostedReplica(id, "v1", phase, DETAIL, refs.replica, OptionalInt.empty(), 0, ""));
         unheard.changed(id);
     }
 
@@ -70,7 +71,7 @@ final class ReportingHost {
     List<HostReport> report() {
         long base = unheard.base();
         List<ReplicaId> told = base == HostReport.EVERYTHING ? List.copyOf(replicas.keySet()) : unheard.sinceBase();
-        return HostReportParts.split(new HostReport(
+        return HostReportParts.split(Messages.hostReport(
                 process,
                 base,
                 unheard.send(),

@@ -40,7 +40,7 @@ public final class Libraries {
     public static void requireWorking(ActorSystem<?> system) {
         ScalaBuilds.requireOne();
         require(system, () -> {
-            roundTrip(system, new NotableRequests(List.of(), List.of(), List.of()));
+            roundTrip(system, NotableRequests.NONE);
             RoutesPiece piece = RoutesPiece.of(
                     new DeploymentId("sample"),
                     Availability.DEPLOYED,

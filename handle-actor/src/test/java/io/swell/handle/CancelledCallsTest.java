@@ -11,10 +11,10 @@ import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
-import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Completed;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -91,10 +91,10 @@ class CancelledCallsTest {
 
         unwanted.cancel(true);
 
-        bench.replica("r1").expectMessage(new Abandon(execute.requestId(), actor));
+        bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), actor));
         assertThat(bench.load(actor).running()).isEqualTo(1);
         bench.advance(HandleBench.ABANDON_INTERVAL, actor);
-        bench.replica("r1").expectMessage(new Abandon(execute.requestId(), actor));
+        bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), actor));
         actor.tell(new RequestUnknown(execute.requestId()));
         bench.executed("r1", "last");
     }
@@ -104,7 +104,7 @@ class CancelledCallsTest {
         CompletableFuture<String> unwanted = call("unwanted");
         Execute execute = bench.executed("r1", "unwanted");
         unwanted.cancel(true);
-        bench.replica("r1").expectMessage(new Abandon(execute.requestId(), actor));
+        bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), actor));
 
         actor.tell(new RequestRefused(execute.requestId(), HandleBench.id("r1"), false, false));
 
@@ -121,7 +121,7 @@ class CancelledCallsTest {
 
         assertThat(answered.cancel(true)).isFalse();
         HandleCommand.Ticket ticket = new HandleCommand.Ticket();
-        actor.tell(new HandleCommand.Call("again", java.util.Optional.empty(), bench.caller.getRef(), ticket));
+        actor.tell(Messages.call("again", java.util.Optional.empty(), bench.caller.getRef(), ticket));
         HandleBench.complete(bench.executed("r1", "again"), "done");
         actor.tell(new HandleCommand.Cancel(ticket));
 
@@ -134,7 +134,7 @@ class CancelledCallsTest {
     @Test
     void aCancelledAskFailsAsCancelled() {
         HandleCommand.Ticket ticket = new HandleCommand.Ticket();
-        actor.tell(new HandleCommand.Call("unwanted", java.util.Optional.empty(), bench.caller.getRef(), ticket));
+        actor.tell(Messages.call("unwanted", java.util.Optional.empty(), bench.caller.getRef(), ticket));
         actor.tell(new HandleCommand.Cancel(ticket));
         bench.caller.expectMessage(new Cancelled(ECHO, true));
     }

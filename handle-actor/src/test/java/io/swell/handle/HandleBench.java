@@ -34,6 +34,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.testsupport.Messages;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +87,8 @@ final class HandleBench implements AutoCloseable {
     ActorRef<HandleCommand> handle(long memoryBytes) {
         return kit.spawn(HandleActor.create(
                 new HandleId(ECHO, ++lastHandle),
-                new HandleSettings(TIMEOUT, BACKOFF, BACKOFF.multipliedBy(4), ABANDON_INTERVAL, Duration.ofSeconds(1)),
+                new HandleSettings(
+                        TIMEOUT, BACKOFF, BACKOFF.multipliedBy(4), ABANDON_INTERVAL, Duration.ofSeconds(1), true),
                 directory.getRef(),
                 new Registry(),
                 nanoTime::get,
@@ -151,11 +153,11 @@ final class HandleBench implements AutoCloseable {
     }
 
     void call(ActorRef<HandleCommand> handle, Object request) {
-        handle.tell(new Call(request, Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call(request, Optional.empty(), caller.getRef()));
     }
 
     void call(ActorRef<HandleCommand> handle, Object request, Duration timeout) {
-        handle.tell(new Call(request, Optional.of(timeout), caller.getRef()));
+        handle.tell(Messages.call(request, Optional.of(timeout), caller.getRef()));
     }
 
     void call(ActorRef<HandleCommand> handle, Object request, CallChain chain) {
@@ -166,7 +168,8 @@ final class HandleBench implements AutoCloseable {
                 new HandleCommand.Ticket(),
                 CallContext.NONE,
                 chain,
-                false));
+                false,
+                null));
     }
 
     /** Lets replica r1 answer enough requests for the process to know its response time. */

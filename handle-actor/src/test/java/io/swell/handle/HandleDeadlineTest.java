@@ -10,10 +10,10 @@ import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
-import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ class HandleDeadlineTest {
         Execute execute = expiredAtReplica();
         for (int i = 0; i < 3; i++) {
             bench.advance(ABANDON_INTERVAL, handle);
-            bench.replica("r1").expectMessage(new Abandon(execute.requestId(), handle));
+            bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), handle));
         }
         handle.tell(new RequestUnknown(execute.requestId()));
         assertThat(bench.load(handle).get(FAILURES)).isEqualTo(1);
@@ -138,7 +138,7 @@ class HandleDeadlineTest {
 
         bench.advance(ABANDON_INTERVAL, handle);
 
-        bench.replica("r1").expectMessage(new Abandon(execute.requestId(), handle));
+        bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), handle));
         assertThat(bench.load(handle).ongoing()).isZero();
         bench.advance(ABANDON_INTERVAL, handle);
         bench.replica("r1").expectNoMessage(Duration.ZERO);
@@ -163,7 +163,7 @@ class HandleDeadlineTest {
         bench.settle(handle);
         bench.advance(SECOND, handle);
         bench.caller.expectMessage(new Expired(ECHO, SECOND, true));
-        bench.replica("r1").expectMessage(new Abandon(execute.requestId(), handle));
+        bench.replica("r1").expectMessage(Messages.abandon(execute.requestId(), handle));
         return execute;
     }
 }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.directory.Routes;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.HandleCommand.Call;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.testsupport.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ class HandleProtocolTest {
     @Test
     void aHandleProcessesEveryMessageOfItsProtocol() {
         List<HandleCommand> samples = List.of(
-                new Call("request", Optional.empty(), bench.caller.getRef()),
+                Messages.call("request", Optional.empty(), bench.caller.getRef()),
                 new RequestCompleted(1, Payload.of("response"), false, false),
                 new RequestFailed(1, "type", "message", false),
                 new RequestRefused(1, HandleBench.id("r1"), false, false),

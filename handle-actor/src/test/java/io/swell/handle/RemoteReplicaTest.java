@@ -27,7 +27,6 @@ import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.HandleCommand.Call;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -35,6 +34,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ class RemoteReplicaTest {
     private final ReplicaLoad load = new ReplicaLoad(id);
     private final ActorRef<HandleCommand> handle = here.spawn(HandleActor.create(
             new HandleId(ECHO, 1),
-            new HandleSettings(SECOND.multipliedBy(20), SECOND, SECOND, SECOND, SECOND),
+            new HandleSettings(SECOND.multipliedBy(20), SECOND, SECOND, SECOND, SECOND, true),
             here.<io.swell.shared.protocol.DirectoryCommand>createTestProbe().getRef(),
             new NoRegistry(),
             System::nanoTime,
@@ -120,7 +120,7 @@ class RemoteReplicaTest {
     void aCallToAReplicaOfVersion04FailsWithTheCure() {
         routeTo(there.spawn(Behaviors.ignore(), "echo+"));
 
-        handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("hello", Optional.empty(), caller.getRef()));
 
         assertThat(caller.expectMessageClass(HandlerFailed.class).message())
                 .contains("cannot be sent: the node there@127.0.0.1:", "runs Swell 0.4", "upgrade all nodes to 0.5");
@@ -128,7 +128,7 @@ class RemoteReplicaTest {
 
     @Test
     void requestAndResponseAreSerializedBetweenNodes() throws Exception {
-        handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("hello", Optional.empty(), caller.getRef()));
         Execute execute = replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
         assertThat(execute.request().decode(SerializationExtension.get(there.system())))
                 .isEqualTo("hello");
@@ -139,19 +139,19 @@ class RemoteReplicaTest {
 
     @Test
     void aRequestThatCannotBeSerializedFailsAndFreesItsSlot() {
-        handle.tell(new Call(new Unserializable(() -> {}), Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call(new Unserializable(() -> {}), Optional.empty(), caller.getRef()));
         HandlerFailed failed = caller.expectMessageClass(HandlerFailed.class);
         assertThat(failed.message())
                 .startsWith("the request cannot be sent: ")
                 .contains(Unserializable.class.getName());
         assertThat(load.reserved()).isZero();
-        handle.tell(new Call("next", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("next", Optional.empty(), caller.getRef()));
         replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
     }
 
     @Test
     void aResponseThatCannotBeReadFailsItsCallWithThatReason() throws Exception {
-        handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("hello", Optional.empty(), caller.getRef()));
         Execute execute = replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
         execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(999, "Gone"), false, false));
         assertThat(caller.expectMessageClass(HandlerFailed.class, Duration.ofSeconds(20))
@@ -163,13 +163,13 @@ class RemoteReplicaTest {
 
     @Test
     void anErrorWhileAResponseIsDecodedFailsItsCallAndTheHandleGoesOn() throws Exception {
-        handle.tell(new Call("hello", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("hello", Optional.empty(), caller.getRef()));
         Execute execute = replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
         execute.replyTo().tell(new RequestCompleted(execute.requestId(), encodedBy(998, ""), false, false));
         assertThat(caller.expectMessageClass(HandlerFailed.class, Duration.ofSeconds(20)))
                 .isEqualTo(new HandlerFailed(
                         ECHO, HandlerFailed.RESPONSE_UNREADABLE, "java.lang.AssertionError: no library"));
-        handle.tell(new Call("next", Optional.empty(), caller.getRef()));
+        handle.tell(Messages.call("next", Optional.empty(), caller.getRef()));
         replica.expectMessageClass(Execute.class, Duration.ofSeconds(20));
     }
 

@@ -19,6 +19,7 @@ import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
 import io.swell.shared.trace.CallChain;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -236,6 +237,7 @@ class RetriedCallsTest {
     }
 
     private void crash(Execute execute) {
-        handle.tell(new RequestFailed(execute.requestId(), HandlerFailed.REPLICA_STOPPED, "failed", false, true));
+        handle.tell(new RequestFailed(
+                execute.requestId(), HandlerFailed.REPLICA_STOPPED, "failed", false, true, Optional.empty()));
     }
 }

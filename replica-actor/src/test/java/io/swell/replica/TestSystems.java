@@ -11,6 +11,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.Map;
 
@@ -33,7 +34,16 @@ public final class TestSystems {
     public static final Duration GRACE = Duration.ofSeconds(20);
 
     public static final ReplicaHostSettings SETTINGS = new ReplicaHostSettings(
-            new ResourceAmounts(Map.of("cpu", 4.0)), Duration.ofSeconds(1), DISPATCHER, Duration.ofMinutes(1));
+            new ResourceAmounts(Map.of("cpu", 4.0)),
+            Duration.ofSeconds(1),
+            DISPATCHER,
+            Duration.ofMinutes(1),
+            "",
+            "",
+            "",
+            true,
+            false,
+            Duration.ofSeconds(60));
 
     private TestSystems() {}
 
@@ -47,7 +57,7 @@ public final class TestSystems {
     }
 
     public static ReplicaSpec spec(int maxOngoingRequests) {
-        return new ReplicaSpec("v1", "", "greeting = hello", maxOngoingRequests, GRACE, 0);
+        return Messages.replicaSpec("v1", "", "greeting = hello", maxOngoingRequests, GRACE, 0);
     }
 
     public static RequestGauge gauge() {

@@ -41,7 +41,8 @@ public final class RoutingUpdates {
                         ReplicaPlace.of(
                                 address.replica(),
                                 resolver.toSerializationFormat(address.ref()),
-                                path -> parents.computeIfAbsent(path, first -> new Parent(parents.size() + 1, first)))))
+                                path -> parents.computeIfAbsent(path, first -> new Parent(parents.size() + 1, first))),
+                        false))
                 .toList();
         return RoutesPiece.of(
                 routes.deployment(),

@@ -22,6 +22,7 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.UnheardChanges;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +104,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 order.replica(),
                 id -> replicas.putIfAbsent(
                         id,
-                        new HostedReplica(id, version, ReplicaPhase.RUNNING, "", replica, OptionalInt.empty(), 0, "")));
+                        Messages.hostedReplica(
+                                id, version, ReplicaPhase.RUNNING, "", replica, OptionalInt.empty(), 0, "")));
     }
 
     private Behavior<HostCommand> onDrainReplica(DrainReplica order) {
@@ -111,7 +113,7 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 order.replica(),
                 id -> replicas.computeIfPresent(
                         id,
-                        (same, held) -> new HostedReplica(
+                        (same, held) -> Messages.hostedReplica(
                                 id, held.version(), ReplicaPhase.DRAINED, "", held.ref(), OptionalInt.empty(), 0, "")));
     }
 
@@ -167,7 +169,7 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
         long base = unheard.base();
         boolean everything = base == HostReport.EVERYTHING;
         List<ReplicaId> told = everything ? List.copyOf(replicas.keySet()) : unheard.sinceBase();
-        HostReport report = new HostReport(
+        HostReport report = Messages.hostReport(
                 process,
                 base,
                 unheard.send(),

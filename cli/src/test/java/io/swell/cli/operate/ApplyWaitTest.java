@@ -100,12 +100,12 @@ class ApplyWaitTest {
                 .with("policy", "adaptive")
                 .with("health", DeploymentView.HEALTHY)
                 .with("target", 1)
-                .with("observed", new Observed(1, 0, 0, 0))
+                .with("observed", new Observed(1, 0, 0, 0, 0))
                 .with("reason", "holds 1")
                 .with("applied", new Applied(version, "2026-12-01T12:00:00Z", "none", ""))
                 .build();
         try {
-            return NodeAnswers.write(new DeploymentsView(List.of(healthy), List.of()));
+            return NodeAnswers.write(new DeploymentsView(List.of(healthy), List.of(), null, List.of()));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

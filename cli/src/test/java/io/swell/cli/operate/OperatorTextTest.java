@@ -39,7 +39,7 @@ class OperatorTextTest {
             .with("queued", 4)
             .with("desired", 4.04)
             .with("target", 4)
-            .with("observed", new Observed(3, 1, 2, 0))
+            .with("observed", new Observed(3, 1, 2, 0, 0))
             .with("hosts", List.of("10.0.0.1:25520", "10.0.0.2:25520"))
             .with("order", new Order(Order.PAUSED, 4, "2026-12-01T14:30:00.123Z"))
             .with("reason", "holds 4: paused manually")
@@ -79,7 +79,7 @@ class OperatorTextTest {
                 .with("health", health)
                 .with("detail", detail)
                 .with("target", pending)
-                .with("observed", new Observed(0, 0, 0, pending))
+                .with("observed", new Observed(0, 0, 0, pending, 0))
                 .with("order", order)
                 .with("reason", "holds " + pending)
                 .build();
@@ -91,7 +91,7 @@ class OperatorTextTest {
                 .with("name", "orders")
                 .with("policy", "ongoing-requests")
                 .with("health", "healthy")
-                .with("observed", new Observed(3, 0, 0, 0))
+                .with("observed", new Observed(3, 0, 0, 0, 0))
                 .with("fixed", true)
                 .build();
 
@@ -103,7 +103,7 @@ class OperatorTextTest {
         DeploymentView orders = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")
                 .with("health", "healthy")
-                .with("observed", new Observed(20, 0, 0, 0))
+                .with("observed", new Observed(20, 0, 0, 0, 0))
                 .with(
                         "performance",
                         new Performance(77, 100, 0.25, 1.3, "behind-handler", "throughput stayed", "declare more"))
@@ -123,7 +123,8 @@ class OperatorTextTest {
     void statusIsATableWithProblemsBelow() throws Exception {
         assertThat(text(
                         OperatorRequest.showAll(),
-                        new DeploymentsView(List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"))))
+                        new DeploymentsView(
+                                List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"), null, List.of())))
                 .isEqualTo(
                         """
                         deployment  health     ongoing  queued  desired  target  running  starting  draining  pending  policy            override                          configuration
@@ -134,7 +135,7 @@ class OperatorTextTest {
                         large is degraded: 2 replicas fit on no node: no node takes replicas now
                         10.0.0.2:25520 declares other deployments than the controller's node; its log names the keys
                         """);
-        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(), List.of())))
+        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(), List.of(), null, List.of())))
                 .isEqualTo("nothing is deployed\n");
     }
 
@@ -142,7 +143,9 @@ class OperatorTextTest {
     void statusLeavesOutColumnsThatSayNothing() throws Exception {
         Applied applied = new Applied(4, "2026-12-01T12:00:00Z", "none", "");
 
-        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(with(applied)), List.of())))
+        assertThat(text(
+                        OperatorRequest.showAll(),
+                        new DeploymentsView(List.of(with(applied)), List.of(), null, List.of())))
                 .isEqualTo(
                         """
                         deployment  health   ongoing  queued  desired  target  running  policy    configuration
@@ -168,7 +171,7 @@ class OperatorTextTest {
                 .with("policy", "adaptive")
                 .with("health", "healthy")
                 .with("target", 1)
-                .with("observed", new Observed(1, 0, 0, 0))
+                .with("observed", new Observed(1, 0, 0, 0, 0))
                 .with("reason", "holds 1")
                 .with("applied", applied)
                 .build();
@@ -246,7 +249,7 @@ class OperatorTextTest {
                 .with("name", "orders")
                 .with("health", "degraded")
                 .with("detail", "8 replicas fit on no node")
-                .with("observed", new Observed(2, 0, 0, 8))
+                .with("observed", new Observed(2, 0, 0, 8, 0))
                 .with(
                         "performance",
                         new Performance(
@@ -261,7 +264,7 @@ class OperatorTextTest {
                 .build();
 
         assertThat(StatusText.ofOne(orders, BERLIN).get(2)).isEqualTo("orders: set auto");
-        assertThat(RunningCluster.findings(new DeploymentsView(List.of(orders), List.of()), List.of()))
+        assertThat(RunningCluster.findings(new DeploymentsView(List.of(orders), List.of(), null, List.of()), List.of()))
                 .hasSize(2)
                 .startsWith("orders: set auto");
     }

@@ -63,6 +63,7 @@ class PoolTextTest {
         PoolStatus pool = new PoolStatus(
                 "general", "kubernetes", 0, 9, 2, 3, 0.5, 60_000, "", List.of("exceeded quota"), nodes, usage);
         NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is requested for llm"));
-        return request.text().of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status)), ZoneOffset.UTC);
+        return request.text()
+                .of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status, List.of())), ZoneOffset.UTC);
     }
 }

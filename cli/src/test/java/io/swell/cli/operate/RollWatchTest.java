@@ -83,7 +83,7 @@ class RollWatchTest {
                 .with("name", name)
                 .with("health", health)
                 .with("target", target)
-                .with("observed", new Observed(running, 0, 0, 0))
+                .with("observed", new Observed(running, 0, 0, 0, 0))
                 .build();
     }
 }

@@ -31,17 +31,6 @@ public record ClusterMetrics(
         Map<Cause, Long> decisions,
         Optional<NodesStatus> pools) {
 
-    /** Without node pools. */
-    public ClusterMetrics(
-            Term term,
-            long lagMicros,
-            NodeDemand nodes,
-            List<OfDeployment> deployments,
-            List<ProcessView> processes,
-            Map<Cause, Long> decisions) {
-        this(term, lagMicros, nodes, deployments, processes, decisions, Optional.empty());
-    }
-
     /** Asks for them. Only the controller's own process may. */
     public record GetMetrics(ActorRef<ClusterMetrics> replyTo) implements ControllerCommand.Local {}
 

@@ -45,7 +45,8 @@ class AutoscalerTest {
                     Duration.ofSeconds(30),
                     3,
                     Duration.ofMillis(100),
-                    "dispatcher"),
+                    "dispatcher",
+                    true),
             () -> 0);
     private final List<DeploymentId> deployed = new ArrayList<>();
     private long sequence = 1;

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.CheckHandlers;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
+import io.swell.testsupport.Messages;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -92,7 +93,7 @@ class HandlerQuestionsTest {
     }
 
     private void report(ProcessId process, TestInbox<HostCommand> host) {
-        HostReport report = new HostReport(
+        HostReport report = Messages.hostReport(
                 process,
                 HostReport.EVERYTHING,
                 1,

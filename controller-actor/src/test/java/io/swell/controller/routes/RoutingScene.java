@@ -99,7 +99,8 @@ final class RoutingScene implements AutoCloseable {
     PublishedRoutes routes(DeploymentId deployment, int... replicas) {
         List<Located> located = new ArrayList<>();
         for (int replica : replicas) {
-            located.add(new Located(replica(deployment, replica), new ReplicaPlace(HOST, "/" + replica, replica)));
+            located.add(
+                    new Located(replica(deployment, replica), new ReplicaPlace(HOST, "/" + replica, replica), false));
         }
         return new PublishedRoutes(
                 deployment, Availability.DEPLOYED, "", new RoutingLimits(5, -1, Optional.empty()), located);

@@ -95,7 +95,7 @@ class TermAcquisitionTest {
         assertThat(update.term()).isEqualTo(term);
         assertThat(update.complete()).isTrue();
         assertThat(RoutingUpdates.routes(cluster.kit.system(), update).get(0).added())
-                .containsExactly(new ReplicaAddress(found, cluster.replicaRef));
+                .containsExactly(new ReplicaAddress(found, cluster.replicaRef, false));
         assertThat(cluster.status(successor).deployments().get(0).target()).isEqualTo(1);
     }
 

@@ -7,7 +7,6 @@ import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.RequestOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +65,6 @@ public final class RequestBook {
 
     NotableRequests of(DeploymentId deployment) {
         @Nullable DeploymentRequests known = deployments.get(deployment);
-        return known == null ? new NotableRequests(List.of(), List.of(), List.of()) : known.all();
+        return known == null ? NotableRequests.NONE : known.all();
     }
 }

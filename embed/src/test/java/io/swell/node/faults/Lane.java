@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -81,7 +82,7 @@ final class Lane extends AbstractBehavior<Lane.Command> {
     private Behavior<Command> onNext() {
         current = name + "-" + ++number;
         if (log.invoke(current)) {
-            handle.tell(new HandleCommand.Call(current, Optional.empty(), answers));
+            handle.tell(Messages.call(current, Optional.empty(), answers));
         }
         return this;
     }

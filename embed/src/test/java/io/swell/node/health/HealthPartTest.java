@@ -65,7 +65,7 @@ class HealthPartTest {
 
             Adapter.toClassic(node.system())
                     .actorSelection("/system/swell-replica-host")
-                    .tell(new HostCommand.SealHost(new Term(1, 1)), akka.actor.ActorRef.noSender());
+                    .tell(new HostCommand.SealHost(new Term(1, 1), false), akka.actor.ActorRef.noSender());
 
             await(node, "ready", "503 this node is empty, and its pool removes it");
             assertThat(ask(node, "alive")).isEqualTo("200 this node works");

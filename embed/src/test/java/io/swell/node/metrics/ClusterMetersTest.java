@@ -140,7 +140,8 @@ class ClusterMetersTest {
                 List.of(
                         new ProcessView(new ProcessId("10.0.0.1:25520", 1), ProcessView.State.REPORTING, 2_000_000, 1),
                         new ProcessView(new ProcessId("10.0.0.2:25520", 2), ProcessView.State.EXPECTED, -1, 0)),
-                Map.of(COLD_START, (long) number));
+                Map.of(COLD_START, (long) number),
+                Optional.empty());
     }
 
     private List<String> deployments() {

@@ -148,6 +148,6 @@ class DeploymentTableTest {
 
     private ReplicaAddress address(String suffix) {
         TestProbe<ReplicaCommand> replica = kit.createTestProbe();
-        return new ReplicaAddress(new ReplicaId(DEPLOYMENT, suffix), replica.getRef());
+        return new ReplicaAddress(new ReplicaId(DEPLOYMENT, suffix), replica.getRef(), false);
     }
 }

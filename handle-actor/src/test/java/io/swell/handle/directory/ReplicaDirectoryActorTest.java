@@ -57,8 +57,9 @@ class ReplicaDirectoryActorTest {
     private final TestProbe<ReplicaCommand> r1 = kit.createTestProbe("r1");
     private final TestProbe<ReplicaCommand> r2 = kit.createTestProbe("r2");
     private final ActorRef<DirectoryCommand> directory = kit.spawn(ReplicaDirectoryActor.create(
-            new HandleSettings(GRACE, MILLI, MILLI, MILLI, GRACE), directory -> {}, (term, version) -> noted.getRef()
-                    .tell(new Noted(term, version))));
+            new HandleSettings(GRACE, MILLI, MILLI, MILLI, GRACE, true),
+            directory -> {},
+            (term, version) -> noted.getRef().tell(new Noted(term, version))));
 
     @AfterEach
     void close() {
@@ -448,7 +449,7 @@ class ReplicaDirectoryActorTest {
                 new RoutingLimits(1, -1, Optional.empty()),
                 complete,
                 added.stream()
-                        .map(probe -> new ReplicaAddress(id(deployment, probe), probe.getRef()))
+                        .map(probe -> new ReplicaAddress(id(deployment, probe), probe.getRef(), false))
                         .toList(),
                 removed.stream().map(probe -> id(deployment, probe)).toList());
     }

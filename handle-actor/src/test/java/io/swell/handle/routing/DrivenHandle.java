@@ -22,7 +22,12 @@ class DrivenHandle implements ReplicaSender, CallListener {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
     static final HandleSettings SETTINGS = new HandleSettings(
-            Duration.ofMinutes(1), Duration.ofMillis(10), Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ZERO);
+            Duration.ofMinutes(1),
+            Duration.ofMillis(10),
+            Duration.ofMillis(500),
+            Duration.ofSeconds(1),
+            Duration.ZERO,
+            true);
 
     final LoadMeter meter = new LoadMeter(0);
     final OngoingRequests ongoing = new OngoingRequests(Loads.ECHO, meter, this);

@@ -208,7 +208,12 @@ class OngoingRequestsPropertyTest {
             case 2 ->
                 handle.replies.failed(
                         new RequestFailed(
-                                id, chance.nextInt(20) == 0 ? HandlerFailed.REPLICA_STOPPED : "T", "m", false, true),
+                                id,
+                                chance.nextInt(20) == 0 ? HandlerFailed.REPLICA_STOPPED : "T",
+                                "m",
+                                false,
+                                true,
+                                Optional.empty()),
                         now);
             default -> handle.complete(id, "done", false, now);
         }

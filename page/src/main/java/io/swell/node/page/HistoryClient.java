@@ -62,7 +62,12 @@ final class HistoryClient {
                     found.addAll(answer.found());
                     return answer.last() || answer.found().isEmpty()
                             ? CompletableFuture.completedFuture(new HistoryAnswer(
-                                    answer.knownMillis(), answer.sinceMillis(), answer.watchedMillis(), found, true))
+                                    answer.knownMillis(),
+                                    answer.sinceMillis(),
+                                    answer.watchedMillis(),
+                                    found,
+                                    true,
+                                    List.of()))
                             : next(deployments, answer.found(), stepMillis, steps, found);
                 });
     }

@@ -27,7 +27,7 @@ record Overview(HeaderView header, List<RowView> rows) {
     /** The history that an overview needs, each part in one step per deployment. */
     record Past(HistoryAnswer seconds, HistoryAnswer minutes, HistoryAnswer hour) {
 
-        static final HistoryAnswer NOTHING = new HistoryAnswer(0, 0, 0, List.of(), true);
+        static final HistoryAnswer NOTHING = new HistoryAnswer(0, 0, 0, List.of(), true, List.of());
     }
 
     /**

@@ -20,7 +20,7 @@ class RecentHistoryTest {
         questions++;
         return isAway
                 ? CompletableFuture.failedFuture(new IllegalStateException("nobody answers"))
-                : CompletableFuture.completedFuture(new HistoryAnswer(questions, 0, 0, List.of(), true));
+                : CompletableFuture.completedFuture(new HistoryAnswer(questions, 0, 0, List.of(), true, List.of()));
     }
 
     private long known() {

@@ -150,7 +150,8 @@ public final class Answers {
     /** The replica stops before the request has ended. */
     void stopped(Execute execute, String message, boolean crashed) {
         channel.answer(
-                new RequestFailed(execute.requestId(), HandlerFailed.REPLICA_STOPPED, message, false, crashed),
+                new RequestFailed(
+                        execute.requestId(), HandlerFailed.REPLICA_STOPPED, message, false, crashed, Optional.empty()),
                 execute.replyTo(),
                 whenSent);
     }

@@ -29,9 +29,9 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.DrainReplica;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.HostCommand.ReportReceived;
-import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.Term;
+import io.swell.testsupport.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -91,11 +91,11 @@ public final class HostFixture implements AutoCloseable {
     }
 
     void start(ReplicaId replica) {
-        host.tell(new StartReplica(TERM, replica, TestSystems.spec(2)));
+        host.tell(Messages.startReplica(TERM, replica, TestSystems.spec(2)));
     }
 
     public void drain(ReplicaId replica) {
-        host.tell(new DrainReplica(TERM, replica));
+        host.tell(new DrainReplica(TERM, replica, false, false));
     }
 
     public void stop(ReplicaId replica) {

@@ -14,6 +14,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,7 @@ final class HostMetricsBookTest {
         a.record("backlog", 3);
         assertThat(book.news())
                 .singleElement()
-                .isEqualTo(new HostMetrics(HostFixture.PROCESS, 1, 0, 1, List.of(backlog(1, 3))));
+                .isEqualTo(Messages.hostMetrics(HostFixture.PROCESS, 1, 0, 1, List.of(backlog(1, 3))));
         a.record("backlog", 3);
         for (int second = 1; second < 10; second++) {
             assertThat(book.news()).as("after %d s", second).isEmpty();

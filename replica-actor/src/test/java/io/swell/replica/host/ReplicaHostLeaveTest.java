@@ -14,11 +14,11 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
-import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -146,8 +146,8 @@ final class ReplicaHostLeaveTest {
     @Test
     void leavesAfterTheTimeLimitEvenIfReplicasRun() {
         fixture.handlers.add(new PromisedHandler()); // neither starts nor stops
-        ReplicaSpec patient = new ReplicaSpec("v1", "", "", 1, LIMIT.multipliedBy(10), 0);
-        fixture.host.tell(new StartReplica(HostFixture.TERM, A, patient));
+        ReplicaSpec patient = Messages.replicaSpec("v1", "", "", 1, LIMIT.multipliedBy(10), 0);
+        fixture.host.tell(Messages.startReplica(HostFixture.TERM, A, patient));
         leave();
         fixture.time.timePasses(LIMIT.minusMillis(1));
         fixture.letHostCatchUp();

@@ -21,8 +21,6 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
-import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
@@ -30,6 +28,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.ServiceKeys;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -228,7 +227,7 @@ final class ReplicaHostOrdersTest {
     @Test
     void reportsAMissingHandlerAsAFailedStart() {
         ReplicaId unknown = new ReplicaId(new DeploymentId("translator"), "x");
-        fixture.host.tell(new StartReplica(TERM, unknown, TestSystems.spec(1)));
+        fixture.host.tell(Messages.startReplica(TERM, unknown, TestSystems.spec(1)));
 
         assertThat(fixture.awaitPhase(unknown, START_FAILED).detail())
                 .isEqualTo("deployment translator names no handler class (key handler), and no factory is registered"
@@ -237,7 +236,8 @@ final class ReplicaHostOrdersTest {
 
     @Test
     void reportsAnInvalidHandlerConfigurationAsAFailedStart() {
-        fixture.host.tell(new StartReplica(TERM, A, new ReplicaSpec("v1", "", "a = ${gone}", 1, Duration.ZERO, 0)));
+        fixture.host.tell(
+                Messages.startReplica(TERM, A, Messages.replicaSpec("v1", "", "a = ${gone}", 1, Duration.ZERO, 0)));
 
         assertThat(fixture.awaitPhase(A, START_FAILED).detail())
                 .startsWith(
@@ -278,7 +278,7 @@ final class ReplicaHostOrdersTest {
         Term lower = new Term(TERM.number(), TERM.holder() - 1);
 
         fixture.host.tell(new StopReplica(lower, A));
-        fixture.host.tell(new StartReplica(lower, B, TestSystems.spec(1)));
+        fixture.host.tell(Messages.startReplica(lower, B, TestSystems.spec(1)));
         fixture.drain(TestSystems.replica("nobody"));
 
         fixture.awaitPhase(A, RUNNING);

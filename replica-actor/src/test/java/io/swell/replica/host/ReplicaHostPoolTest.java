@@ -35,7 +35,11 @@ final class ReplicaHostPoolTest {
             TestSystems.SETTINGS.dispatcher(),
             Duration.ofMinutes(1),
             "general",
-            "pod-1");
+            "pod-1",
+            "",
+            true,
+            false,
+            Duration.ofSeconds(60));
 
     private final HostFixture fixture = new HostFixture(IN_POOL).introduced();
     private final TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
@@ -46,7 +50,7 @@ final class ReplicaHostPoolTest {
     }
 
     private HostReport seal() {
-        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM));
+        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false));
         return fixture.nextReport();
     }
 
@@ -65,7 +69,7 @@ final class ReplicaHostPoolTest {
                         CallContext.NONE,
                         CallChain.NONE));
         PromisedHandler.Begun job = handler.nextBegun();
-        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true));
+        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true, false));
         HostReport report = fixture.awaitPhases(Map.of(A, DRAINING));
         fixture.acknowledge(report);
         assertThat(report.node()).contains(new HostNode("general", "pod-1", false, true, 1));

@@ -11,12 +11,12 @@ import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +181,7 @@ final class AbandonedRequestsTest {
             ActorRef<ReplicaCommand> replica = kit.spawn(
                     ReplicaActor.create(
                             TestSystems.replica("a"),
-                            new ReplicaSpec("v1", "", "", 1, TestSystems.GRACE, 60_000),
+                            Messages.replicaSpec("v1", "", "", 1, TestSystems.GRACE, 60_000),
                             TestSystems.factories(
                                     context -> (request, requestContext) -> CompletableFuture.completedFuture("done")),
                             host.getRef(),

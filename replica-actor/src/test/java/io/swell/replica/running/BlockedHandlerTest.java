@@ -8,7 +8,7 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.ReplicaCommand;
-import io.swell.shared.protocol.ReplicaCommand.Abandon;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -44,7 +44,7 @@ final class BlockedHandlerTest {
         RequestContext context = begun.take();
         assertThat(context.isAbandoned()).isFalse();
 
-        replica.tell(new Abandon(1, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(1, fixture.handle.getRef()));
 
         assertThat(context.isAbandoned()).isTrue();
         fixture.time.timePasses(Duration.ofSeconds(1));
@@ -57,7 +57,7 @@ final class BlockedHandlerTest {
         RequestContext context = begun.take();
         replica.tell(fixture.request(2));
 
-        replica.tell(new Abandon(2, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(2, fixture.handle.getRef()));
         fixture.time.timePasses(Duration.ofSeconds(1));
 
         assertThat(context.isAbandoned()).isFalse();

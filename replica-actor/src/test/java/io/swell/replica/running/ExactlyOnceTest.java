@@ -12,6 +12,7 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.testsupport.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -74,7 +75,7 @@ final class ExactlyOnceTest {
     private void send(ReplicaFixture fixture, ActorRef<ReplicaCommand> replica, Random random, long id) {
         replica.tell(fixture.request(id, random.nextInt(10)));
         if (random.nextInt(4) == 0) {
-            replica.tell(new ReplicaCommand.Abandon(random.nextInt((int) id + 1), fixture.handle.getRef()));
+            replica.tell(Messages.abandon(random.nextInt((int) id + 1), fixture.handle.getRef()));
         }
         for (int completions = random.nextInt(3); completions > 0; completions--) {
             complete(random, promises.poll());
@@ -103,7 +104,7 @@ final class ExactlyOnceTest {
     /** Waits until each request has been taken or refused, so that none is lost in a mailbox that closes. */
     private void finishEnd(ReplicaFixture fixture, ActorRef<ReplicaCommand> replica, Ending ending) {
         var barrier = fixture.kit.createTestProbe(HandleCommand.class);
-        replica.tell(new ReplicaCommand.Abandon(0, barrier.getRef()));
+        replica.tell(Messages.abandon(0, barrier.getRef()));
         barrier.expectMessage(new RequestUnknown(0));
         if (ending == Ending.DRAINED) {
             promises.forEach(promise -> promise.complete("answer"));

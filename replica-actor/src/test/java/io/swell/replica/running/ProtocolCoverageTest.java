@@ -6,6 +6,7 @@ import io.swell.replica.PromisedHandler;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.testsupport.Messages;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ final class ProtocolCoverageTest {
         try (ReplicaFixture fixture = new ReplicaFixture()) {
             PromisedHandler handler = new PromisedHandler();
             var replica = fixture.start(context -> handler);
-            var abandon = new ReplicaCommand.Abandon(9, fixture.handle.getRef());
+            var abandon = Messages.abandon(9, fixture.handle.getRef());
 
             replica.tell(abandon);
             fixture.handle.expectMessage(new RequestUnknown(9));

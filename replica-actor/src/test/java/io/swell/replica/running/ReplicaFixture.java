@@ -11,11 +11,11 @@ import io.swell.replica.TestSystems;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 
 /** A replica with probes as host and handle. */
@@ -49,7 +49,7 @@ final class ReplicaFixture implements AutoCloseable {
         ActorRef<ReplicaCommand> replica = kit.spawn(
                 ReplicaActor.create(
                         REPLICA,
-                        new ReplicaSpec("v1", "", "", 1, TestSystems.GRACE, abandonedRequestTimeout.toMillis()),
+                        Messages.replicaSpec("v1", "", "", 1, TestSystems.GRACE, abandonedRequestTimeout.toMillis()),
                         TestSystems.factories(context -> handler),
                         host.getRef(),
                         TestSystems.gauge(),
@@ -95,7 +95,7 @@ final class ReplicaFixture implements AutoCloseable {
 
     /** Waits until the replica has processed all messages so far, and fails if the handle got any other message. */
     void expectNothingMore(ActorRef<ReplicaCommand> replica) {
-        replica.tell(new ReplicaCommand.Abandon(-1, handle.getRef()));
+        replica.tell(Messages.abandon(-1, handle.getRef()));
         handle.expectMessage(new HandleCommand.RequestUnknown(-1));
     }
 

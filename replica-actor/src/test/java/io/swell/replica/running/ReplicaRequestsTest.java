@@ -15,6 +15,7 @@ import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -107,7 +108,7 @@ final class ReplicaRequestsTest {
     void answersThatAnAbandonedRequestIsUnknownIfItDoesNotHaveIt() {
         ActorRef<ReplicaCommand> replica = fixture.running(handler);
 
-        replica.tell(new ReplicaCommand.Abandon(7, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(7, fixture.handle.getRef()));
 
         fixture.handle.expectMessage(new RequestUnknown(7));
     }
@@ -124,7 +125,7 @@ final class ReplicaRequestsTest {
         begun.context().onAbandoned(told::countDown);
         assertThat(begun.context().isAbandoned()).isFalse();
 
-        replica.tell(new ReplicaCommand.Abandon(1, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(1, fixture.handle.getRef()));
 
         assertThat(told.await(5, TimeUnit.SECONDS)).isTrue();
         assertThat(begun.context().isAbandoned()).isTrue();
@@ -145,7 +146,7 @@ final class ReplicaRequestsTest {
         ActorRef<ReplicaCommand> replica = fixture.hosted(blocking, Duration.ZERO);
         replica.tell(fixture.request(1, "first"));
         replica.tell(fixture.request(2, "unwanted"));
-        replica.tell(new ReplicaCommand.Abandon(2, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(2, fixture.handle.getRef()));
         blocked.countDown();
 
         Stream<HandleCommand> answers = Stream.of(fixture.handle.receiveMessage(), fixture.handle.receiveMessage());

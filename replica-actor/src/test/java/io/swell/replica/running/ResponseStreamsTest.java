@@ -15,8 +15,8 @@ import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.ReplicaCommand;
-import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ class ResponseStreamsTest {
         assertThat(fixture.handle.expectMessageClass(RequestCompleted.class).streaming())
                 .isTrue();
 
-        replica.tell(new Abandon(1, fixture.handle.getRef()));
+        replica.tell(Messages.abandon(1, fixture.handle.getRef()));
         replica.tell(fixture.request(2));
         assertThat(fixture.handle.expectMessageClass(RequestRefused.class).draining())
                 .isFalse();

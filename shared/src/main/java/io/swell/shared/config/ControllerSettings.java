@@ -56,32 +56,6 @@ public record ControllerSettings(
                 .orThrow();
     }
 
-    /** With {@code start-one-first}. */
-    public ControllerSettings(
-            Duration controlLoopInterval,
-            Duration evaluationInterval,
-            Duration reportExpiry,
-            int decisionHistory,
-            Duration orderTimeout,
-            Duration startBackoffMin,
-            Duration startBackoffMax,
-            int maxStartFailures,
-            Duration policyTimeLimit,
-            String dispatcher) {
-        this(
-                controlLoopInterval,
-                evaluationInterval,
-                reportExpiry,
-                decisionHistory,
-                orderTimeout,
-                startBackoffMin,
-                startBackoffMax,
-                maxStartFailures,
-                policyTimeLimit,
-                dispatcher,
-                true);
-    }
-
     /** Reads the content of {@code swell.controller}; Akka reads the dispatcher in it. */
     static Optional<ControllerSettings> read(ConfigSection section) {
         section.permit("controller-dispatcher");

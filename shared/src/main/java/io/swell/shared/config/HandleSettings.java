@@ -40,16 +40,6 @@ public record HandleSettings(
                 .orThrow();
     }
 
-    /** Settings that reorder under overload. */
-    public HandleSettings(
-            Duration requestTimeout,
-            Duration refusalBackoffMin,
-            Duration refusalBackoffMax,
-            Duration abandonInterval,
-            Duration deathGrace) {
-        this(requestTimeout, refusalBackoffMin, refusalBackoffMax, abandonInterval, deathGrace, true);
-    }
-
     /** Reads the content of {@code swell.handle}. */
     static Optional<HandleSettings> read(ConfigSection section) {
         return section.build(() -> new HandleSettings(

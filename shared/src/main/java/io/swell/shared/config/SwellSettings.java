@@ -41,19 +41,6 @@ public record SwellSettings(
         List<BudgetConfig> budgets,
         List<NodePoolConfig> nodePools) {
 
-    /** Without node pools. */
-    public SwellSettings(
-            ControllerSettings controller,
-            MetricsPusherSettings metricsPusher,
-            HandleSettings handle,
-            ReplicaHostSettings replicaHost,
-            RecorderSettings recorder,
-            ManagementSettings management,
-            List<DeploymentConfig> deployments,
-            List<BudgetConfig> budgets) {
-        this(controller, metricsPusher, handle, replicaHost, recorder, management, deployments, budgets, List.of());
-    }
-
     public SwellSettings {
         deployments = deployments.stream()
                 .sorted(Comparator.comparing(DeploymentConfig::id))

@@ -86,6 +86,9 @@ public record ClusterStatus(
             int warming,
             @JsonSetter(nulls = Nulls.AS_EMPTY) MoreStatus more) {
 
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public DeploymentStatus {}
+
         /** Without further fields. */
         public DeploymentStatus(
                 DeploymentId deployment,

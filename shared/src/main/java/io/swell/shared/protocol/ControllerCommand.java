@@ -83,21 +83,6 @@ public sealed interface ControllerCommand {
             }
         }
 
-        /** As from a host of version 0.2. */
-        public HostReport(
-                ProcessId process,
-                long base,
-                long sequence,
-                int part,
-                int parts,
-                Map<String, Double> resources,
-                boolean leaving,
-                List<HostedReplica> replicas,
-                List<ReplicaId> removed,
-                ActorRef<HostCommand> host) {
-            this(process, base, sequence, part, parts, resources, leaving, replicas, removed, host, Optional.empty());
-        }
-
         /** The same message with other replicas. */
         public HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
             return new HostReport(
@@ -142,59 +127,6 @@ public sealed interface ControllerCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
-
-        /** A warm replica. */
-        public HostedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                ActorRef<ReplicaCommand> ref,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle,
-                boolean reconfigurable,
-                String onlyLocal) {
-            this(
-                    replica,
-                    version,
-                    phase,
-                    detail,
-                    ref,
-                    requestsAtRisk,
-                    blockedMillis,
-                    cycle,
-                    reconfigurable,
-                    onlyLocal,
-                    false);
-        }
-
-        /** Without a finding about local calls. */
-        public HostedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                ActorRef<ReplicaCommand> ref,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle,
-                boolean reconfigurable) {
-            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, reconfigurable, "");
-        }
-
-        /** A replica that cannot be reconfigured. */
-        public HostedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                ActorRef<ReplicaCommand> ref,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle) {
-            this(replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false, "");
-        }
     }
 
     /** The phase of a replica. */
@@ -226,11 +158,6 @@ public sealed interface ControllerCommand {
 
         /** Most parts; limits the memory that a broken sender can use. */
         private static final int MOST_PARTS = 10_000;
-
-        /** Without the use. */
-        public HostMetrics(ProcessId process, long sequence, int part, int parts, List<MetricSum> metrics) {
-            this(process, sequence, part, parts, metrics, Optional.empty());
-        }
 
         public HostMetrics {
             if (sequence < 1) {

@@ -83,10 +83,6 @@ public sealed interface DirectoryCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ReplicaAddress {}
-
-        public ReplicaAddress(ReplicaId replica, ActorRef<ReplicaCommand> ref) {
-            this(replica, ref, false);
-        }
     }
 
     /** Whether a request should wait for a replica. */

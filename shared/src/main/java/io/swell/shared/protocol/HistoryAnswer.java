@@ -30,10 +30,4 @@ public record HistoryAnswer(
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
     public HistoryAnswer {}
-
-    /** An answer for charts. */
-    public HistoryAnswer(
-            long knownMillis, long sinceMillis, long watchedMillis, List<DeploymentHistory> found, boolean last) {
-        this(knownMillis, sinceMillis, watchedMillis, found, last, List.of());
-    }
 }

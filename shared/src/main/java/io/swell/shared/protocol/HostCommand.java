@@ -32,10 +32,6 @@ public sealed interface HostCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public StartReplica {}
-
-        public StartReplica(Term term, ReplicaId replica, ReplicaSpec spec) {
-            this(term, replica, spec, 0, 0);
-        }
     }
 
     /**
@@ -51,17 +47,7 @@ public sealed interface HostCommand {
      * @param awaitsCalls whether each call may run until its own timeout, even beyond {@code graceful-shutdown-timeout}
      */
     record DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline, boolean awaitsCalls)
-            implements HostCommand, WireMessage {
-
-        /** Within {@code graceful-shutdown-timeout}. */
-        public DrainReplica(Term term, ReplicaId replica) {
-            this(term, replica, false);
-        }
-
-        public DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline) {
-            this(term, replica, withoutDeadline, false);
-        }
-    }
+            implements HostCommand, WireMessage {}
 
     /**
      * If the host has no replica, it refuses all starts from now on, for any controller, so that its node can be removed. Only for
@@ -73,10 +59,6 @@ public sealed interface HostCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public SealHost {}
-
-        public SealHost(Term term) {
-            this(term, false);
-        }
     }
 
     /** Take another {@code handler-config}, and report its version. Only for a replica that is reported as reconfigurable. */
@@ -137,44 +119,6 @@ public sealed interface HostCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ReplicaSpec {}
-
-        /** One with the default batches. */
-        public ReplicaSpec(
-                String version,
-                String handler,
-                String handlerConfig,
-                int maxOngoingRequests,
-                Duration gracefulShutdownTimeout,
-                long abandonedRequestMillis,
-                double cpu) {
-            this(
-                    version,
-                    handler,
-                    handlerConfig,
-                    maxOngoingRequests,
-                    gracefulShutdownTimeout,
-                    abandonedRequestMillis,
-                    cpu,
-                    Optional.empty());
-        }
-
-        /** One that declares no processors. */
-        public ReplicaSpec(
-                String version,
-                String handler,
-                String handlerConfig,
-                int maxOngoingRequests,
-                Duration gracefulShutdownTimeout,
-                long abandonedRequestMillis) {
-            this(
-                    version,
-                    handler,
-                    handlerConfig,
-                    maxOngoingRequests,
-                    gracefulShutdownTimeout,
-                    abandonedRequestMillis,
-                    0);
-        }
     }
 
     /** Messages of replicas and of the host itself. They never leave the JVM. */

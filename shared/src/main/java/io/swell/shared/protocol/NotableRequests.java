@@ -22,13 +22,10 @@ public record NotableRequests(
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Count> counts)
         implements WireMessage {
 
+    public static final NotableRequests NONE = new NotableRequests(List.of(), List.of(), List.of(), List.of());
+
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
     public NotableRequests {}
-
-    /** Without retries, hedges and refusals. */
-    public NotableRequests(List<Notable> slowest, List<Notable> failed, List<Waits> waits) {
-        this(slowest, failed, waits, List.of());
-    }
 
     /**
      * How often something happened for one reason.
@@ -59,18 +56,6 @@ public record NotableRequests(
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Notable {}
-
-        /** A request to a handler, which has no method. */
-        public Notable(
-                String requestId,
-                String traceId,
-                long at,
-                long waitedMicros,
-                long tookMicros,
-                String failure,
-                String error) {
-            this(requestId, traceId, at, waitedMicros, tookMicros, failure, error, "");
-        }
     }
 
     /**

@@ -12,13 +12,7 @@ public sealed interface PusherCommand {
      * @param takesNewNumbers whether snapshots may have new numbers for deployments; false from older controllers
      */
     record ReportAcknowledged(Term term, long sequence, Duration nextInterval, boolean takesNewNumbers)
-            implements PusherCommand, WireMessage {
-
-        /** An acknowledgement of a controller of this version. */
-        public ReportAcknowledged(Term term, long sequence, Duration nextInterval) {
-            this(term, sequence, nextInterval, true);
-        }
-    }
+            implements PusherCommand, WireMessage {}
 
     /** The controller does not have the report's base: requests a snapshot. */
     record SnapshotNeeded(Term term, long sequence, Duration nextInterval) implements PusherCommand, WireMessage {}

@@ -130,11 +130,6 @@ public sealed interface ReplicaCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Abandon {}
-
-        /** The caller has given up. */
-        public Abandon(long requestId, ActorRef<HandleCommand> replyTo) {
-            this(requestId, replyTo, false);
-        }
     }
 
     /** The process has no request for the offered slot. */

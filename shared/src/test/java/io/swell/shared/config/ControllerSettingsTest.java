@@ -23,7 +23,8 @@ final class ControllerSettingsTest {
                         Duration.ofSeconds(30),
                         3,
                         Duration.ofMillis(100),
-                        "swell.controller.controller-dispatcher"));
+                        "swell.controller.controller-dispatcher",
+                        true));
     }
 
     @Test
@@ -81,7 +82,7 @@ final class ControllerSettingsTest {
     void namesEveryBrokenRuleWhenMadeInCode() {
         Duration second = Duration.ofSeconds(1);
         assertThatThrownBy(() -> new ControllerSettings(
-                        second, second, second, 0, second, second, Duration.ofMillis(250), 0, second, " "))
+                        second, second, second, 0, second, second, Duration.ofMillis(250), 0, second, " ", true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         """

@@ -17,7 +17,8 @@ final class HandleSettingsTest {
                         Duration.ofMillis(10),
                         Duration.ofMillis(500),
                         Duration.ofSeconds(1),
-                        Duration.ofMillis(250)));
+                        Duration.ofMillis(250),
+                        true));
     }
 
     @Test

@@ -22,6 +22,12 @@ final class ReplicaHostSettingsTest {
                                 Math.floor(0.8 * jvm.maxMemory()) - (32 << 20))),
                         Duration.ofSeconds(1),
                         "swell.replica-host.user-code-dispatcher",
+                        Duration.ofSeconds(60),
+                        "",
+                        "",
+                        "",
+                        true,
+                        false,
                         Duration.ofSeconds(60)));
     }
 
@@ -45,7 +51,9 @@ final class ReplicaHostSettingsTest {
                         "",
                         "",
                         "",
-                        false));
+                        false,
+                        false,
+                        Duration.ofSeconds(60)));
     }
 
     @ParameterizedTest(name = "{0} = {1} breaks: {2}")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +50,8 @@ class HostMetricsTest {
     @ParameterizedTest(name = "sequence {0}, part {1} of {2}")
     @CsvSource({"0, 0, 1, sequence", "1, 1, 1, part", "1, -1, 1, part", "1, 0, 0, part", "1, 0, 10001, part"})
     void refusesAnInvalidPartNumber(long sequence, int part, int parts, String key) {
-        assertThatThrownBy(() -> new HostMetrics(WireSamples.PROCESS, sequence, part, parts, List.of()))
+        assertThatThrownBy(
+                        () -> new HostMetrics(WireSamples.PROCESS, sequence, part, parts, List.of(), Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(key + " must be");
     }

@@ -197,7 +197,7 @@ final class WireSamples {
                 new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16),
                 new BacklogCommand.StandBy(TERM),
                 new DirectoryCommand.TryReplicas(
-                        TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica)), controller),
+                        TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica, false)), controller),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
                 new HandleCommand.RequestCompleted(1, payload, true, true),
@@ -212,15 +212,15 @@ final class WireSamples {
                 new HandleCommand.SlotOffered(REPLICA, true),
                 new HandleCommand.RequestUnknown(1, true),
                 new HostCommand.IntroduceController(TERM, controller),
-                new HostCommand.StartReplica(TERM, REPLICA, spec()),
-                new HostCommand.DrainReplica(TERM, REPLICA, true),
-                new HostCommand.SealHost(TERM),
+                new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0),
+                new HostCommand.DrainReplica(TERM, REPLICA, true, false),
+                new HostCommand.SealHost(TERM, false),
                 new HostCommand.StopReplica(TERM, REPLICA),
                 new HostCommand.ReconfigureReplica(TERM, REPLICA, "v2", "{}"),
                 new HostCommand.CountRequests(TERM, ECHO),
                 new HostCommand.SetSlots(TERM, ECHO, 40),
                 new HostCommand.ReportReceived(TERM, 9),
-                new PusherCommand.ReportAcknowledged(TERM, 4, Duration.ofNanos(1_000_000_001)),
+                new PusherCommand.ReportAcknowledged(TERM, 4, Duration.ofNanos(1_000_000_001), true),
                 new PusherCommand.SnapshotNeeded(Term.NONE, 5, Duration.ofDays(100)),
                 new ReplicaCommand.Execute(
                         6,
@@ -275,7 +275,7 @@ final class WireSamples {
                 new ConfigurationAnswer("{}"),
                 new HostsAnswer(
                         List.of(new HostsAnswer.HostStatus(
-                                "10.0.0.1:25520", 3, Map.of("cpu", 4.0), Map.of("cpu", -0.5))),
+                                "10.0.0.1:25520", 3, Map.of("cpu", 4.0), Map.of("cpu", -0.5), Optional.empty())),
                         false),
                 new HistoryCommand.GetHistory(List.of(ECHO), "", 20_000, 180, historian),
                 new HistoryCommand.KeepCopy(
@@ -292,8 +292,8 @@ final class WireSamples {
                         List.of(replay())),
                 new RequestsCommand.GetRequests(ECHO, curious),
                 new NotableRequests(
-                        List.of(new NotableRequests.Notable("order-7", "", 1_900_000_000_000L, 5, 6, "", "")),
-                        List.of(new NotableRequests.Notable("8", "0af7", 1, 2, 3, "TIMEOUT", "no answer")),
+                        List.of(new NotableRequests.Notable("order-7", "", 1_900_000_000_000L, 5, 6, "", "", "")),
+                        List.of(new NotableRequests.Notable("8", "0af7", 1, 2, 3, "TIMEOUT", "no answer", "")),
                         List.of(new NotableRequests.Waits(1_900_000_000_000L, 20_000, new int[] {800, 0, 3})),
                         List.of(new NotableRequests.Count("retries", "unreachable", 3))));
     }
@@ -346,7 +346,7 @@ final class WireSamples {
                 "its replicas cannot start",
                 new RoutingLimits(5, -1, Optional.of(Duration.ofMillis(250))),
                 false,
-                List.of(new Located(REPLICA, new ReplicaPlace(PARENT, "/7", -1))),
+                List.of(new Located(REPLICA, new ReplicaPlace(PARENT, "/7", -1), false)),
                 List.of(REPLICA));
     }
 
@@ -357,7 +357,7 @@ final class WireSamples {
                 "",
                 new RoutingLimits(1, 1_000, Optional.empty()),
                 true,
-                List.of(new Located(REPLICA, place)),
+                List.of(new Located(REPLICA, place, false)),
                 List.of());
     }
 
@@ -370,11 +370,15 @@ final class WireSamples {
                 replica,
                 OptionalInt.of(3),
                 blockedMillis,
-                blockedMillis == 0 ? "" : "a → b → a");
+                blockedMillis == 0 ? "" : "a → b → a",
+                false,
+                "",
+                false);
     }
 
     private static HostCommand.ReplicaSpec spec() {
-        return new HostCommand.ReplicaSpec("v1", "com.acme.Echo", "greeting = hello", 5, Duration.ofSeconds(20), 0);
+        return new HostCommand.ReplicaSpec(
+                "v1", "com.acme.Echo", "greeting = hello", 5, Duration.ofSeconds(20), 0, 0, Optional.empty());
     }
 
     static ClusterStatus status() {

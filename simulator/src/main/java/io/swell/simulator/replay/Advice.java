@@ -29,11 +29,6 @@ public record Advice(Comparison present, List<Suggestion> suggestions, List<Poin
         public Suggestion {
             nodes = Objects.requireNonNullElse(nodes, ""); // absent in answers of earlier versions
         }
-
-        /** Without a node pool. */
-        public Suggestion(Map<String, String> changes, String configuration, Estimate estimate) {
-            this(changes, configuration, estimate, "");
-        }
     }
 
     /** Cost and share of late requests of a setting. */

@@ -31,18 +31,4 @@ public record Comparison(
     public Comparison {
         nodes = Objects.requireNonNullElse(nodes, ""); // absent in answers of earlier versions
     }
-
-    /** Without a node pool. */
-    public Comparison(
-            double seconds,
-            double lateAfter,
-            @Nullable Double ranReplicaSeconds,
-            @Nullable Double ranLate,
-            Estimate configured,
-            Estimate changed,
-            List<Long> at,
-            String configuration,
-            @Nullable Trust trust) {
-        this(seconds, lateAfter, ranReplicaSeconds, ranLate, configured, changed, at, configuration, trust, "");
-    }
 }

@@ -197,7 +197,7 @@ class ReplayerTest {
     void estimatesTheLoadFromTheChartsOfAnOlderController() {
         HistoryAnswer full = history(SECONDS, 0);
 
-        Trace trace = replayer(new HistoryAnswer(full.knownMillis(), START, START, full.found(), true), true)
+        Trace trace = replayer(new HistoryAnswer(full.knownMillis(), START, START, full.found(), true, List.of()), true)
                 .load()
                 .draws()
                 .apply(0);

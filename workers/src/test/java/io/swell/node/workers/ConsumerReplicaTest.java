@@ -17,8 +17,8 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.testsupport.Messages;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueConsumer;
 import io.swell.worker.running.DeliveredJobs;
@@ -130,7 +130,7 @@ class ConsumerReplicaTest {
         JobMeter meter = new JobMeter(new LoadMeter(System.nanoTime()), () -> {}, nanos -> counted.incrementAndGet());
         ActorRef<ReplicaCommand> started = kit.spawn(ReplicaActor.create(
                 REPLICA,
-                new ReplicaSpec("v1", "", "", 2, PATIENCE, PATIENCE.toMillis()),
+                Messages.replicaSpec("v1", "", "", 2, PATIENCE, PATIENCE.toMillis()),
                 new HandlerFactories(getClass().getClassLoader())
                         .register(
                                 REPLICA.deployment(),

@@ -19,12 +19,12 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.ParentRequest;
+import io.swell.testsupport.Messages;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueListener;
 import io.swell.worker.QueueWorker;
@@ -437,7 +437,7 @@ class WorkerReplicaTest {
         JobMeter meter = new JobMeter(new LoadMeter(System.nanoTime()), () -> {}, nanos -> counted.incrementAndGet());
         return kit.spawn(ReplicaActor.create(
                 REPLICA,
-                new ReplicaSpec("v1", "", "", slots, PATIENCE, hangsAfter.toMillis()),
+                Messages.replicaSpec("v1", "", "", slots, PATIENCE, hangsAfter.toMillis()),
                 new HandlerFactories(getClass().getClassLoader())
                         .register(REPLICA.deployment(), context -> new WorkerHandler(worker, meter, jobs::complete)),
                 host.getRef(),

@@ -8,6 +8,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
+import io.swell.testsupport.Messages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ class CustomMetricsPropertyTest {
             }
             has.values().forEach(sum -> pick(shares, random).add(sum));
             for (int i = 0; i < parts; i++) {
-                underWay.add(new HostMetrics(id, sequence, i, parts, shares.get(i)));
+                underWay.add(Messages.hostMetrics(id, sequence, i, parts, shares.get(i)));
             }
         }
     }

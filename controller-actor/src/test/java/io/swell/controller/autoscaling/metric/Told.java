@@ -4,6 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
+import io.swell.testsupport.Messages;
 import java.util.List;
 
 /** Metric messages of hosts, each made in one line of a test. */
@@ -22,7 +23,7 @@ public final class Told {
     }
 
     public static HostMetrics part(ProcessId host, long sequence, int part, int parts, MetricSum... metrics) {
-        return new HostMetrics(host, sequence, part, parts, List.of(metrics));
+        return Messages.hostMetrics(host, sequence, part, parts, List.of(metrics));
     }
 
     public static MetricSum backlog(DeploymentId deployment, int replicas, double sum) {

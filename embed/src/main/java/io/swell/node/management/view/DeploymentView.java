@@ -90,12 +90,7 @@ public record DeploymentView(
      * @param pending needed, but no host has room for them
      * @param warming running replicas whose code is still slow
      */
-    public record Observed(int running, int starting, int draining, int pending, int warming) {
-
-        public Observed(int running, int starting, int draining, int pending) {
-            this(running, starting, draining, pending, 0);
-        }
-    }
+    public record Observed(int running, int starting, int draining, int pending, int warming) {}
 
     /**
      * A manual order.

@@ -21,16 +21,6 @@ public record DeploymentsView(
         @JsonInclude(Include.NON_NULL) @Nullable NodesStatus nodes,
         @JsonInclude(Include.NON_EMPTY) List<String> indispensableNodes) {
 
-    /** Without indispensable nodes. */
-    public DeploymentsView(List<DeploymentView> deployments, List<String> differingNodes, @Nullable NodesStatus nodes) {
-        this(deployments, differingNodes, nodes, List.of());
-    }
-
-    /** Without node pools. */
-    public DeploymentsView(List<DeploymentView> deployments, List<String> differingNodes) {
-        this(deployments, differingNodes, null);
-    }
-
     public DeploymentsView {
         Objects.requireNonNull(deployments); // absent if other software answers at that port
         differingNodes = Objects.requireNonNullElse(differingNodes, List.of()); // absent in answers of earlier versions

@@ -46,7 +46,7 @@ class RequestsViewTest {
     }
 
     private static Optional<NotableRequests> answer(NotableRequests.Waits... waits) {
-        return Optional.of(new NotableRequests(List.of(), List.of(), List.of(waits)));
+        return Optional.of(new NotableRequests(List.of(), List.of(), List.of(waits), List.of()));
     }
 
     private static NotableRequests.Waits step(long startMillis, int stepMillis, int... counts) {

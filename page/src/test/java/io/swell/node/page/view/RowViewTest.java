@@ -20,7 +20,7 @@ class RowViewTest {
                 .with("queued", queued)
                 .with("desired", desired)
                 .with("target", 3)
-                .with("observed", new Observed(3, 0, 0, 0))
+                .with("observed", new Observed(3, 0, 0, 0, 0))
                 .with("hosts", List.of("a:1"))
                 .with("reason", "limited to 3 by max-replicas")
                 .build();

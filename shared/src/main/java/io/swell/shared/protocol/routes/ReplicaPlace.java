@@ -26,12 +26,7 @@ public record ReplicaPlace(Parent parent, String name, int uid) {
     public record Parent(int number, String path) {}
 
     /** A replica, its address, and whether its code still warms up. */
-    public record Located(ReplicaId replica, ReplicaPlace place, boolean warming) {
-
-        public Located(ReplicaId replica, ReplicaPlace place) {
-            this(replica, place, false);
-        }
-    }
+    public record Located(ReplicaId replica, ReplicaPlace place, boolean warming) {}
 
     /**
      * Converts a ref to an address.

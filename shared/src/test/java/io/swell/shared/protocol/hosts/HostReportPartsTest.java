@@ -17,6 +17,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -115,10 +116,21 @@ final class HostReportPartsTest {
                 false,
                 IntStream.range(0, replicas)
                         .mapToObj(i -> new HostedReplica(
-                                id("here" + i), "v1", ReplicaPhase.CRASHED, DETAIL, REF, OptionalInt.empty(), 0, ""))
+                                id("here" + i),
+                                "v1",
+                                ReplicaPhase.CRASHED,
+                                DETAIL,
+                                REF,
+                                OptionalInt.empty(),
+                                0,
+                                "",
+                                false,
+                                "",
+                                false))
                         .toList(),
                 IntStream.range(0, removed).mapToObj(i -> id("gone" + i)).toList(),
-                HOST);
+                HOST,
+                Optional.empty());
     }
 
     private static final String DETAIL = "世".repeat(500);

@@ -45,7 +45,7 @@ class RoutesPieceTest {
                 new RoutingLimits(7, -1, Optional.empty()),
                 true,
                 List.of(
-                        new Located(new ReplicaId(echo, "a"), place),
+                        new Located(new ReplicaId(echo, "a"), place, false),
                         new Located(new ReplicaId(echo, "b"), place, true)),
                 List.of());
 
