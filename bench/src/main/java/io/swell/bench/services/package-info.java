@@ -1,4 +1,4 @@
-/** Benches of a service between two JVMs: its streams, and its calls with keys. Internal. */
+/** Benches of services: their values, and their calls over HTTP. Internal. */
 @NullMarked
 package io.swell.bench.services;
 
