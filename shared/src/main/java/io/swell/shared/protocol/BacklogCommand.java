@@ -1,6 +1,6 @@
 package io.swell.shared.protocol;
 
-/** Everything a {@code BacklogActor} accepts. It receives messages only in answer to its own, so older nodes never get one. */
+/** Everything a {@code BacklogActor} accepts. */
 public sealed interface BacklogCommand {
 
     /** In place of a size that is not known, or not to be changed. */

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param unable nodes where no replica of the new configuration can start, with the reason; they get none
  * @param present the configuration it had before, as {@link io.swell.shared.config.DeploymentText} has it; empty for none
  * @param objection why it was refused; empty if it was not
- * @param storage the room that the change takes; empty if it needs none. Older versions do not send it
+ * @param storage the room that the change takes; empty if it needs none
  */
 public record ChangeAnswer(
         DeploymentId deployment,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param deployments in order of name
  * @param processes in order of address
  * @param messages messages that the controller received in its term
- * @param nodes empty without node pools, from a controller of version 0.2, and in the first seconds of a term
+ * @param nodes empty without node pools, and in the first seconds of a term
  */
 public record ClusterStatus(
         Term term,
@@ -54,8 +54,8 @@ public record ClusterStatus(
      * @param decisions latest decisions that changed the target or the reason, newest last; as many as requested
      * @param degraded whether some replicas do not work although the deployment is healthy
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
-     * @param explanation the parts of {@code reason}; empty from a controller of version 0.1
-     * @param performance empty without requests in the last minute, and from a controller of version 0.2
+     * @param explanation the parts of {@code reason}
+     * @param performance empty without requests in the last minute
      * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
      * @param warming running replicas whose code is still slow
      * @param more all further fields; {@link MoreStatus#NONE} from a controller of version 0.5
@@ -489,7 +489,7 @@ public record ClusterStatus(
      * One decision that changed the target or the reason.
      *
      * @param at in milliseconds since 1970
-     * @param explanation the parts of {@code sentence}; empty from a controller of version 0.1
+     * @param explanation the parts of {@code sentence}
      */
     public record DecisionStatus(
             long at, double desired, int before, int after, String sentence, Optional<Explanation> explanation) {

@@ -59,7 +59,7 @@ public sealed interface HandleCommand {
      * User code answered.
      *
      * @param inLine whether the replica's next slots are reserved: this process must not send it requests until it
-     *     receives a {@link SlotOffered}. Always false from older versions
+     *     receives a {@link SlotOffered}
      * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
      */
     record RequestCompleted(
@@ -70,7 +70,7 @@ public sealed interface HandleCommand {
      * User code failed, or the request or response could not be encoded or decoded.
      *
      * @param inLine as in {@link RequestCompleted}
-     * @param crashed whether the replica itself has failed, perhaps because of this request. Always false from older versions
+     * @param crashed whether the replica itself has failed, perhaps because of this request
      * @param thrown what a method of a service threw
      */
     record RequestFailed(
@@ -111,7 +111,7 @@ public sealed interface HandleCommand {
     /**
      * The replica does not have the request. Answers {@link ReplicaCommand.Abandon}, and follows the end of its streams.
      *
-     * @param streamFailed whether its stream ended with an error that is no answer. Always false from older versions
+     * @param streamFailed whether its stream ended with an error that is no answer
      */
     record RequestUnknown(long requestId, @JsonInclude(Include.NON_DEFAULT) boolean streamFailed)
             implements HandleCommand, WireMessage {

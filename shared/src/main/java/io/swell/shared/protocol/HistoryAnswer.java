@@ -17,7 +17,7 @@ import java.util.List;
  * @param watchedMillis start of the present controller
  * @param found in order of name
  * @param last whether there are no others; otherwise another query is needed for those after the last one found
- * @param replays only for {@link HistoryCommand.GetHistory#forReplay}. Older versions do not send them
+ * @param replays only for {@link HistoryCommand.GetHistory#forReplay}
  */
 public record HistoryAnswer(
         long knownMillis,

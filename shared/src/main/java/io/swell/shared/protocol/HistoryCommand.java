@@ -34,7 +34,7 @@ public sealed interface HistoryCommand {
         /** The steps as they are stored. */
         public static final int AS_KEPT = 0;
 
-        /** Older versions ignore the number of steps with {@link #AS_KEPT}, and answer with what they have. */
+        /** In place of the number of steps, with {@link #AS_KEPT}. */
         private static final int WITH_REPLAY = -1;
 
         /** Requests the steps as they are stored, and the {@link ReplayHistory}. */
@@ -48,8 +48,7 @@ public sealed interface HistoryCommand {
     }
 
     /**
-     * History from another process. Older versions know only the first part and ignore the others, whereas they would log
-     * a message of another type as an error.
+     * History from another process.
      *
      * @param copies from the controller's process, in case the controller fails over to this one
      * @param replays likewise

@@ -76,7 +76,7 @@ public sealed interface HostCommand {
 
     /**
      * The controller wants to know whether replicas of these could start here. Answered with
-     * {@link ControllerCommand.HandlersChecked}; a host of an older version does not answer.
+     * {@link ControllerCommand.HandlersChecked}.
      */
     record CheckHandlers(Term term, List<NeededHandler> handlers) implements HostCommand, WireMessage {}
 
@@ -103,8 +103,8 @@ public sealed interface HostCommand {
      * @param maxOngoingRequests most requests that the replica serves at once
      * @param gracefulShutdownTimeout how long a draining replica may take
      * @param abandonedRequestMillis the replica is replaced if a request runs for so long after its caller has given
-     *     up; 0 for never, also from older controllers
-     * @param cpu processors that the replica declares; 0 from a controller of version 0.2
+     *     up; 0 for never
+     * @param cpu processors that the replica declares
      * @param batch empty for the default
      */
     record ReplicaSpec(

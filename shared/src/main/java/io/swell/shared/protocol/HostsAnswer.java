@@ -19,7 +19,7 @@ public record HostsAnswer(List<HostStatus> hosts, boolean last) implements WireM
      * @param replicas number of replicas that take room on the host, in any phase
      * @param resources offered amounts, by name
      * @param free unused amounts; below 0 if the host offers less than its replicas use
-     * @param use as measured; empty for a host or from a controller of version 0.2
+     * @param use as measured; empty until the host has reported it
      */
     public record HostStatus(
             String address,

@@ -31,7 +31,6 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param managedBy another autoscaler that sizes the pool, which Swell then only advises; empty for none
      * @param troubles why it does not get the nodes that it needs, or cannot remove one
      * @param nodes in order of id; of very large pools only the first
-     * @param settings empty from a controller of version 0.3
      * @param roll empty unless its nodes are being replaced, or that has stopped
      */
     public record PoolStatus(

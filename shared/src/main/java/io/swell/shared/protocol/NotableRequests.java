@@ -12,8 +12,8 @@ import java.util.List;
  *
  * @param slowest that were answered, slowest first
  * @param failed latest first
- * @param waits of the last hour, oldest first; without steps in which no request ended. Older versions do not send them
- * @param counts of the last minutes, without zeros. Older versions do not send them
+ * @param waits of the last hour, oldest first; without steps in which no request ended
+ * @param counts of the last minutes, without zeros
  */
 public record NotableRequests(
         List<Notable> slowest,

@@ -22,8 +22,7 @@ public sealed interface ReplicaCommand {
      * Runs a request. Answered with {@link HandleCommand.RequestCompleted}, {@link HandleCommand.RequestFailed} or
      * {@link HandleCommand.RequestRefused}.
      *
-     * <p>The two waiting times let a full replica serve all processes in the order of their requests. Older versions do
-     * not send all parts of a {@link CallContext} and of a {@link CallChain}.
+     * <p>The two waiting times let a full replica serve all processes in the order of their requests.
      *
      * @param requestId unique among the requests of {@code replyTo}
      * @param remaining until the caller's timeout
@@ -122,7 +121,7 @@ public sealed interface ReplicaCommand {
      * not begun it, and then it never begins; otherwise with the ordinary answer of the request. Processed before
      * requests in the replica's mailbox. No effect on the streams of a request that has been answered.
      *
-     * @param superseded whether another attempt of the call has answered. Older versions do not send it
+     * @param superseded whether another attempt of the call has answered
      */
     record Abandon(
             long requestId, ActorRef<HandleCommand> replyTo, @JsonInclude(Include.NON_DEFAULT) boolean superseded)

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Data that accompanies a request from its caller to the handler, and into the calls that the handler makes.
  *
- * @param requestId names the request in logs and failures; empty from callers of an older version
+ * @param requestId names the request in logs and failures
  * @param traceparent its place in a trace, as W3C Trace Context writes it; empty for none
  * @param tracestate data of tracing systems in addition; empty for none
  * @param method of a service; empty for a call of a handler

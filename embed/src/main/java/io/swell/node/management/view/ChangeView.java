@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacesReplicas whether running replicas are replaced by new ones
  * @param unable nodes where no replica of the new configuration can start, and why
  * @param present the previous configuration as JSON, without defaults; empty for none
- * @param storage the room that the change takes; null if it needs none. Older versions do not send it
+ * @param storage the room that the change takes; null if it needs none
  */
 public record ChangeView(
         String deployment,

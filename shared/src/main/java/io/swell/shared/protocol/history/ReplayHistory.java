@@ -12,7 +12,7 @@ import java.util.List;
  * @param serviceSeconds sum of their service times, in the same steps
  * @param serviceWeights histogram of service times, with the buckets of {@link io.swell.shared.load.WaitHistogram}
  * @param starts of replicas, oldest first; a sample if there were many
- * @param handles of all processes when the last request arrived; 0 if an older node does not send it
+ * @param handles of all processes when the last request arrived
  */
 public record ReplayHistory(
         DeploymentId deployment,

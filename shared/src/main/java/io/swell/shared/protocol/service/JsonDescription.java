@@ -60,19 +60,15 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
      * An exception that a method declares, and that is an answer.
      *
      * @param name as replies have it
-     * @param status of HTTP; older versions do not send it
+     * @param status of HTTP
      */
-    public record Declared(String className, String name, ObjectNode fields, int status) {
-        public Declared {
-            status = status == 0 ? JsonCall.Reply.DEFAULT_STATUS : status;
-        }
-    }
+    public record Declared(String className, String name, ObjectNode fields, int status) {}
 
     public JsonCall.Reply asReply() {
         return JsonCall.Reply.of(JSON.valueToTree(this).toString());
     }
 
-    /** Empty for a refusal, and for the examples that a replica of version 0.2 answers with. */
+    /** Empty for a refusal. */
     public static Optional<JsonDescription> in(JsonCall.Reply reply) {
         try {
             JsonNode tree = JSON.readTree(reply.json());
