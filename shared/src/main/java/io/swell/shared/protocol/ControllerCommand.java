@@ -50,7 +50,6 @@ public sealed interface ControllerCommand {
      * @param leaving whether the host leaves, so that its replicas must be replaced
      * @param replicas present states of replicas that are new or changed since the base
      * @param removed replicas that ended since the base
-     * @param node empty from a host of version 0.2
      */
     record HostReport(
             ProcessId process,
@@ -150,7 +149,7 @@ public sealed interface ControllerCommand {
      * @param part number of this message in its round, from 0. Each is valid at once; when all have arrived, metrics
      *     that are in none have ended
      * @param parts number of messages in the round
-     * @param use of the host's processors and heap; in the first part only, and not from a host of version 0.2
+     * @param use of the host's processors and heap; in the first part only
      */
     record HostMetrics(
             ProcessId process, long sequence, int part, int parts, List<MetricSum> metrics, Optional<HostUse> use)
@@ -369,7 +368,7 @@ public sealed interface ControllerCommand {
      *
      * @param scaleTarget whether it has a scale target and not a worker
      * @param reading the latest one, if it is the reader
-     * @param replicas of the worker in this process; empty from an older version
+     * @param replicas of the worker in this process
      * @param listener empty for other workers, and from an older version
      */
     record OfferBacklog(
