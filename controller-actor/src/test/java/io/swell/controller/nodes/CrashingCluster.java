@@ -69,7 +69,7 @@ final class CrashingCluster {
             host.predecessor = Optional.of(new AbruptEnd(
                     host.process, cutOff.stream().anyMatch(CutOff::starting) ? "it ended abruptly" : "", cutOff));
         } else if (reportsExits) {
-            cluster.platform()
+            cluster.platform(host.pool)
                     .exits
                     .add(new NodeListing.Exit(host.id, Instant.ofEpochMilli(cluster.now / 1_000), code, false));
         }
@@ -98,8 +98,8 @@ final class CrashingCluster {
             if (cluster.outside.size() == 1) {
                 cluster.failOver();
             }
-        } else if (cluster.platform().machines.remove(host.id) != null) {
-            cluster.platform().ordered--;
+        } else if (cluster.platform(host.pool).machines.remove(host.id) != null) {
+            cluster.platform(host.pool).ordered--;
         }
     }
 

@@ -145,16 +145,15 @@ final class PooledCluster {
     }
 
     void update(String deployment, String version) {
-        DeploymentConfig config = requireNonNull(specs.config(new DeploymentId(deployment)));
-        versions.put(config.id(), version);
-        fleet.deploy(
-                config.id(),
-                new ReplicaTemplate(
-                        version,
-                        config.resources(),
-                        config.gracefulShutdownTimeout(),
-                        version,
-                        config.dedicatedNodes()));
+        DeploymentId id = new DeploymentId(deployment);
+        versions.put(id, version);
+        fleet.deploy(id, template(id, version));
+    }
+
+    ReplicaTemplate template(DeploymentId deployment, String version) {
+        DeploymentConfig config = requireNonNull(specs.config(deployment));
+        return new ReplicaTemplate(
+                version, config.resources(), config.gracefulShutdownTimeout(), version, config.dedicatedNodes());
     }
 
     SimulatedHost addOutside(String name, double cpu) {
@@ -260,6 +259,7 @@ final class PooledCluster {
             if (host.isSilent) {
                 fleet.hostUnreachable(host.process);
             } else if (!isFaulty()) {
+                fleet.hostReachable(host.process);
                 fleet.hostReported(host.report(now), now);
             }
         }

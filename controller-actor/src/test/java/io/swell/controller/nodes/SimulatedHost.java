@@ -30,6 +30,8 @@ final class SimulatedHost {
         long readyMicros;
         long jobEndsMicros;
         long deadlineMicros = Long.MAX_VALUE;
+        /** Why it should be replaced though it runs; empty if it need not be. */
+        String flaw = "";
 
         Hosted(String version, long graceMicros, long readyMicros) {
             this.version = version;
@@ -63,6 +65,8 @@ final class SimulatedHost {
     /** Whether its process is dead or cut off, and the cluster has not removed it yet. */
     boolean isSilent;
 
+    long startMicros = Times.SECOND;
+    long warmUpMicros;
     Optional<HostHeap> heap = Optional.empty();
     Optional<AbruptEnd> predecessor = Optional.empty();
 
@@ -81,7 +85,7 @@ final class SimulatedHost {
         if (order instanceof ReplicaOperation.Start start) {
             if (known == null && !sealed && !leaving && !stopped.contains(start.replica())) {
                 long grace = Times.micros(start.template().gracefulShutdownTimeout());
-                replicas.put(start.replica(), new Hosted(start.template().version(), grace, now + Times.SECOND));
+                replicas.put(start.replica(), new Hosted(start.template().version(), grace, now + startMicros));
             }
         } else if (order instanceof ReplicaOperation.Drain drain) {
             if (known != null && known.phase == ReplicaPhase.RUNNING) {
@@ -125,11 +129,14 @@ final class SimulatedHost {
                 replica,
                 hosted.version,
                 hosted.phase,
-                hosted.phase == ReplicaPhase.START_FAILED ? "No space left on device" : "",
+                hosted.phase == ReplicaPhase.START_FAILED ? "No space left on device" : hosted.flaw,
                 null,
                 OptionalInt.of(hosted.jobEndsMicros > now ? 1 : 0),
                 0,
-                "")));
+                "",
+                false,
+                "",
+                warmUpMicros > 0 && now < hosted.readyMicros + warmUpMicros)));
         boolean withoutDeadline = replicas.values().stream()
                 .anyMatch(hosted -> hosted.phase == ReplicaPhase.DRAINING && hosted.deadlineMicros == Long.MAX_VALUE);
         HostNode node = pool.isEmpty()
