@@ -1,12 +1,11 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.FleetSnapshot.Phase;
-import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.controller.fleet.ReplicaLife.Draining;
 import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
-import io.swell.controller.fleet.RollingUpdate.Census;
+import io.swell.controller.fleet.StartLimit.Situation;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import java.util.Collection;
@@ -145,14 +144,11 @@ final class DeploymentReconciler {
                         .thenComparingInt(lacking -> lacking.position));
         for (DeploymentState deployment : deployments) {
             if (isPlaced(deployment)) {
-                Census census = Census.of(deployment, now);
+                Situation situation = situation(deployment, deployment.template(), now);
+                Census census = situation.census();
                 // After a lowered target, fewer of the removed replicas need a replacement.
                 deployment.oweRoom(Math.min(deployment.roomOwed(), census.target() - census.serving()));
-                int allowed = Math.min(
-                        RollingUpdate.missing(census),
-                        deployment.backoff().allowed(census.starting() - census.slow(), now));
-                allowed = Math.min(
-                        allowed, safeStarts(deployment, deployment.template().version(), now));
+                int allowed = StartLimit.tightest(situation).starts();
                 if (allowed > 0) {
                     queue.add(new Lacking(
                             deployment,
@@ -189,17 +185,8 @@ final class DeploymentReconciler {
         }
     }
 
-    /** How many replicas of the version may start without risking further nodes. Code that has never run starts once. */
-    private int safeStarts(DeploymentState deployment, String version, long now) {
-        int most = deployment.startsOfSuspect(version);
-        if (!startsOneFirst || deployment.trackRecord().hasRun(version) || deployment.isFailing()) {
-            return most;
-        }
-        // Also a start that is being stopped, since its System.exit may be why its host leaves.
-        int tries = deployment.count(replica -> replica.version().equals(version)
-                && now < LongStart.STUCK.fromMicros(replica)
-                && (replica.isServing() || replica.host().isLeaving()));
-        return tries > 0 ? 0 : Math.min(most, 1);
+    private Situation situation(DeploymentState deployment, ReplicaTemplate template, long now) {
+        return new Situation(deployment, template.version(), Census.of(deployment, now), startsOneFirst, now);
     }
 
     void drainAndTry(DeploymentState deployment, long now) {
@@ -258,7 +245,8 @@ final class DeploymentReconciler {
                 now);
         trial.setShortage("");
         Placement placement = choice.placement(deployment, tried, now);
-        int starts = Math.min(trial.replicas() - serving.size(), safeStarts(deployment, tried.version(), now));
+        int starts = Math.min(
+                trial.replicas() - serving.size(), StartLimit.startsOfCanary(situation(deployment, tried, now)));
         for (int i = 0; i < starts && trial.trouble().isEmpty(); i++) {
             Optional<Host> host = placement.choose().or(() -> choice.lastResort(deployment, tried, now));
             if (host.isEmpty()) {

@@ -92,22 +92,6 @@ final class DeploymentState {
         replicas.forEach(replica -> replica.setNeighbours(neighbours(templateOf(replica.version()))));
     }
 
-    /** How many replicas of that version the search for crashes lets start now. */
-    int startsOfSuspect(String version) {
-        return switch (trackRecord.restraint(version).starts()) {
-            case NONE -> 0;
-            case FIRST ->
-                count(each -> each.isServing()
-                                        && !each.mustMove()
-                                        && each.flaw().isEmpty()
-                                        && each.version().equals(version))
-                                == 0
-                        ? 1
-                        : 0;
-            case ALL -> Integer.MAX_VALUE;
-        };
-    }
-
     /** Whether older replicas must stay, since the present version may not last. */
     boolean isInDoubt() {
         return backoff.hasEarlyCrashes() || !restraint().equals(Restraint.NONE);

@@ -234,24 +234,18 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         int ending = deployment.count(
                 replica -> !replica.isServing() && replica.host().takesReplicas());
         int starting = deployment.count(Replica::isStarting) - attempts;
-        // Failing starts are tried one at a time, so one node is bought for them, unless only one host seems to be the
-        // cause.
-        boolean mayBeBroken = fails && !(deployment.backoff().blamesOneHost() && placed - starting > outdated);
         int replacements =
                 Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending;
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
         ResourceAmounts declared =
                 deployment.trackRecord().withHeap(deployment.template().resources());
-        int allowed = Math.min(
-                needed, deployment.startsOfSuspect(deployment.template().version()));
         // No node is bought for a quiet replica that no pool could hold once it is busy.
         boolean isFullSize = needed > 1 || (placed == 0 && !hosts.supply().fits(declared));
         return new Demand(
                 deployment.id(),
                 deployment.template().version(),
                 isFullSize ? declared : deployment.reserved(deployment.template()),
-                (int) Math.min(
-                        needed, mayBeBroken ? placed - starting + Math.min(1, allowed) : (long) placed + allowed),
+                StartLimit.replicasToBuyFor(new StartLimit.Purchase(deployment, needed, placed, starting, outdated)),
                 placed,
                 Math.max(fails && outdated > 0 && starting == 0 && placed >= needed ? 1 : 0, replacements),
                 outdated == 0

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +60,10 @@ public final class NodeScaler {
     private final Map<DeploymentId, Map<String, Long>> offers = new HashMap<>();
 
     private final NodesForLoad nodesForLoad;
+
+    /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
+    private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
+            List.of(this::usefulBeforeBottleneck, this::usefulAfterNodeStart);
 
     private long dueMicros;
     private long sampleMicros;
@@ -124,7 +129,7 @@ public final class NodeScaler {
      */
     public List<NodeCommand> plan(long nowMicros) {
         quiet.update(nowMicros);
-        fleet.forgoUnneeded(id -> need(id).replicas());
+        fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();
         }
@@ -183,18 +188,36 @@ public final class NodeScaler {
         }
     }
 
-    /** A bottleneck behind the handler needs no room beyond the replicas that run, or that fill it. */
-    private ReplicaNeed need(DeploymentId id) {
+    /** What the load needs, within these limits. None of them gives up replicas that run, or those that do not depend on load. */
+    private int need(DeploymentId id, List<ToIntFunction<DeploymentId>> limits) {
         ReplicaNeed need = autoscaler.of(id).need();
+        int replicas = need.replicas();
+        int kept = replicas > need.least() ? Math.max(need.least(), fleet.running(id)) : replicas;
+        for (ToIntFunction<DeploymentId> limit : limits) {
+            if (replicas > kept) {
+                replicas = Math.max(kept, Math.min(replicas, limit.applyAsInt(id)));
+            }
+        }
+        return replicas;
+    }
+
+    /** A bottleneck behind the handler needs no room beyond the replicas that fill it. */
+    private int usefulBeforeBottleneck(DeploymentId id) {
         BottleneckWatch watch = autoscaler.of(id).bottleneck();
         OptionalInt useful = watch.usefulReplicas(autoscaler.of(id).slots().reach());
-        if (useful.isEmpty()
-                || !Bottleneck.of(watch.finding(), fleet.processors(id))
-                        .equals(Optional.of(Bottleneck.BEHIND_HANDLER))) {
-            return need;
-        }
-        int most = Math.max(useful.getAsInt(), fleet.running(id));
-        return new ReplicaNeed(Math.max(need.least(), Math.min(need.replicas(), most)), need.least());
+        boolean isLimit = useful.isPresent()
+                && Bottleneck.of(watch.finding(), fleet.processors(id)).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
+        return isLimit ? useful.getAsInt() : Integer.MAX_VALUE;
+    }
+
+    /** A backlog that will be gone before a node has started needs none. */
+    private int usefulAfterNodeStart(DeploymentId id) {
+        DeploymentConfig config = specs.config(id);
+        BacklogOutlook outlook = outlooks.get(id);
+        return config == null || outlook == null
+                ? Integer.MAX_VALUE
+                : outlook.mostReplicas(
+                        config, autoscaler.of(id).slots().reach(), fleet.running(id), startMicros(config));
     }
 
     private boolean hasOwnReserve(DeploymentId id) {
@@ -208,17 +231,7 @@ public final class NodeScaler {
 
     private int toBuyFor(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
-        if (config == null || !config.hosted()) {
-            return 0;
-        }
-        ReplicaNeed need = need(id);
-        BacklogOutlook outlook = outlooks.get(id);
-        int running = fleet.running(id);
-        if (outlook == null || need.replicas() <= running) {
-            return need.replicas();
-        }
-        int most = outlook.mostReplicas(config, autoscaler.of(id).slots().reach(), running, startMicros(config));
-        return Math.min(need.replicas(), Math.max(Math.max(need.least(), running), most));
+        return config == null || !config.hosted() ? 0 : need(id, limitsOnNodes);
     }
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */

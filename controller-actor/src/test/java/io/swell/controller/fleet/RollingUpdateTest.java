@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.RollingUpdate.Census;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
