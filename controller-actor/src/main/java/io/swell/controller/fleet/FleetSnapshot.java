@@ -126,8 +126,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             double grown = host.heap()
                     .map(heap -> (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - host.startedBytes())
                     .orElse(0.0);
-            return new Occupancy(
-                    Neighbours.of(host.groups()), host.isFull(), host.unreservedBytes(), Math.max(0, grown));
+            return new Occupancy(host.neighbours(), host.isHeapFull(), host.unreservedBytes(), Math.max(0, grown));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The controller's record of one node that runs replicas: its resources, its replicas, and whether it can be reached. Free resources
  * are summed again after a change, so that rounding errors do not accumulate.
  */
-final class Host {
+final class Host implements NodeFilter.Node<HostNeed> {
 
     private final ProcessId id;
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
@@ -133,7 +134,8 @@ final class Host {
         return use;
     }
 
-    boolean isUsedUp() {
+    @Override
+    public boolean isUsedUp() {
         return use != null && use.usedUp();
     }
 
@@ -162,7 +164,8 @@ final class Host {
         return phase() != Phase.OPEN;
     }
 
-    boolean takesReplicas() {
+    @Override
+    public boolean takesReplicas() {
         return reachable && !isVacated();
     }
 
@@ -184,9 +187,9 @@ final class Host {
         return replicas.values().stream().anyMatch(Replica::isServing);
     }
 
-    /** Whether it takes replicas of that version, as far as it is known. */
-    boolean takesReplicas(String version) {
-        return takesReplicas() && !unable.containsKey(version);
+    @Override
+    public boolean rejects(String version) {
+        return unable.containsKey(version);
     }
 
     /** By version, why no replica of it can start here. */
@@ -251,13 +254,31 @@ final class Host {
         return groups;
     }
 
-    /** Whether a replica of that deployment and group may join those that are here. An update may change {@code dedicated-nodes} in place. */
-    boolean admits(DeploymentId deployment, Neighbours group) {
-        return replicas.isEmpty()
-                || Neighbours.of(groups()).equals(group)
-                || ((group.isDedicated() || Neighbours.of(groups()).isDedicated())
-                        && replicas.keySet().stream()
-                                .allMatch(each -> each.deployment().equals(deployment)));
+    @Override
+    public boolean isEmpty() {
+        return replicas.isEmpty();
+    }
+
+    @Override
+    public Neighbours neighbours() {
+        return Neighbours.of(groups());
+    }
+
+    /** An update may change {@code dedicated-nodes} in place. Other replicas mix as a last resort. */
+    @Override
+    public boolean mayMix(HostNeed need) {
+        if (need.neighbours().isDedicated() || neighbours().isDedicated()) {
+            return replicas.keySet().stream().allMatch(each -> each.deployment().equals(need.deployment()));
+        }
+        return need.sharing() == Sharing.ANYONE
+                || (need.sharing() == Sharing.NO_OTHER_GROUP && otherSuspects(need.neighbours()) == 0);
+    }
+
+    /** How many groups of suspects it has beside that one. */
+    int otherSuspects(Neighbours group) {
+        return (int) groups().stream()
+                .filter(each -> each.areSuspects() && !each.equals(group))
+                .count();
     }
 
     /** Empty unless it measures its heap and offers memory. */
@@ -283,7 +304,8 @@ final class Host {
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    boolean isFull() {
+    @Override
+    public boolean isHeapFull() {
         return spareHeap() <= 0;
     }
 
@@ -322,27 +344,34 @@ final class Host {
                 id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()), Optional.ofNullable(use));
     }
 
-    /** Whether these resources would fit if it were empty. */
-    boolean couldHold(ResourceAmounts need) {
-        return need.amounts().entrySet().stream().allMatch(amount -> {
-            double offered = resources.amounts().getOrDefault(amount.getKey(), 0.0);
-            return Packing.roomFor(amount.getValue(), offered, offered) >= 1;
-        });
+    @Override
+    public boolean couldHold(HostNeed need) {
+        return couldHold(need.declared());
     }
 
-    boolean hasRoomFor(ResourceAmounts need) {
-        return hasRoomFor(need, Map.of());
+    boolean couldHold(ResourceAmounts need) {
+        return fits(need, resources.amounts(), Map.of());
+    }
+
+    @Override
+    public boolean hasCapacityFor(HostNeed need) {
+        return hasCapacityFor(need, Map.of());
     }
 
     /** @param released resources that would be free in addition */
-    boolean hasRoomFor(ResourceAmounts need, Map<String, Double> released) {
-        return !isFull()
-                && need.amounts().entrySet().stream()
-                        .allMatch(amount -> Packing.roomFor(
-                                        amount.getValue(),
-                                        free(amount.getKey()) + released.getOrDefault(amount.getKey(), 0.0),
-                                        resources.amounts().getOrDefault(amount.getKey(), 0.0))
-                                >= 1);
+    boolean hasCapacityFor(HostNeed need, Map<String, Double> released) {
+        return fits(need.reserved(), free(), released);
+    }
+
+    private boolean fits(ResourceAmounts need, Map<String, Double> available, Map<String, Double> more) {
+        for (Map.Entry<String, Double> amount : need.amounts().entrySet()) {
+            String name = amount.getKey();
+            double sum = available.getOrDefault(name, 0.0) + more.getOrDefault(name, 0.0);
+            if (Packing.roomFor(amount.getValue(), sum, resources.amounts().getOrDefault(name, 0.0)) < 1) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** How many replicas with this need would fit, with a fraction. If they need nothing, an emptier host has more room. */

@@ -7,12 +7,13 @@ import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 
-/** Decides which hosts a {@link Placement} may choose from and which it avoids, and what is given up if none has room. */
+/** Decides what a new replica asks of a host, which hosts its {@link Placement} avoids, and what is given up if none has room. */
 final class HostChoice {
 
     /** Replicas of equal size fit on the same hosts. */
@@ -31,10 +32,28 @@ final class HostChoice {
         this.hosts = hosts;
     }
 
+    /** A quiet replica would also fit on a host that cannot hold it when it is busy; those count only if no host or pool is large enough. */
+    static HostNeed need(DeploymentState deployment, ReplicaTemplate template, Hosts hosts) {
+        Set<NodeFilter> waived = EnumSet.noneOf(NodeFilter.class);
+        if (!hosts.anyCouldHold(template.resources(), template.version())) {
+            waived.add(NodeFilter.TOO_SMALL);
+        }
+        if (!hosts.supply().mayGrowFor(template.resources(), template.version())
+                || !deployment.needsOtherProcessors(hosts)) {
+            waived.add(NodeFilter.CPU_SATURATED);
+        }
+        return new HostNeed(
+                deployment.id(),
+                template.version(),
+                template.resources(),
+                deployment.reserved(template),
+                deployment.neighbours(template),
+                Sharing.NOBODY,
+                waived);
+    }
+
     Placement placement(DeploymentState deployment, ReplicaTemplate template, long now) {
-        Neighbours group = deployment.neighbours(template);
-        return placement(
-                deployment, template, deployment.reserved(template), host -> host.admits(deployment.id(), group), now);
+        return placement(deployment, need(deployment, template, hosts), now);
     }
 
     /**
@@ -45,68 +64,45 @@ final class HostChoice {
         if (hosts.supply().mayGrowFor(deployment.trackRecord().withHeap(template.resources()), template.version())) {
             return Optional.empty();
         }
-        Neighbours group = deployment.neighbours(template);
-        Sharing sharing = deployment.trackRecord().restraint(template.version()).sharing();
-        Predicate<Host> isAllowed = host -> host.admits(deployment.id(), group) || mayMix(host, group, sharing);
+        HostNeed usual = need(deployment, template, hosts);
         boolean isGuessed = deployment.trackRecord().isGuessed();
-        ResourceAmounts need = isGuessed ? deployment.reservedAsDeclared(template) : deployment.reserved(template);
-        Optional<Host> host = isGuessed || hosts.all().stream().anyMatch(each -> !each.admits(deployment.id(), group))
-                ? placement(deployment, template, need, isAllowed, now).choose()
-                : Optional.empty();
-        return host.isEmpty() && template.equals(deployment.template()) && deployment.mayOverbook()
-                ? placement(deployment, template, Reservation.withoutCpu(need), isAllowed, now)
-                        .choose()
-                : host;
+        HostNeed mixing = usual.relaxed(
+                isGuessed ? deployment.reservedAsDeclared(template) : usual.reserved(),
+                deployment.trackRecord().restraint(template.version()).sharing());
+        boolean asksLess =
+                isGuessed || hosts.all().stream().anyMatch(each -> NodeFilter.OTHER_NEIGHBOURS.objects(usual, each));
+        Optional<Host> host = asksLess ? placement(deployment, mixing, now).choose() : Optional.empty();
+        if (host.isPresent() || !template.equals(deployment.template()) || !deployment.mayOverbook()) {
+            return host;
+        }
+        HostNeed overbooking = mixing.relaxed(Reservation.withoutCpu(mixing.reserved()), mixing.sharing());
+        return placement(deployment, overbooking, now).choose();
     }
 
-    private static boolean mayMix(Host host, Neighbours group, Sharing sharing) {
-        return !group.isDedicated()
-                && !Neighbours.of(host.groups()).isDedicated()
-                && (sharing == Sharing.ANYONE
-                        || (sharing == Sharing.NO_OTHER_GROUP && otherSuspects(host, group) == 0));
-    }
-
-    private static int otherSuspects(Host host, Neighbours group) {
-        return (int) host.groups().stream()
-                .filter(each -> each.areSuspects() && !each.equals(group))
-                .count();
-    }
-
-    private Placement placement(
-            DeploymentState deployment,
-            ReplicaTemplate template,
-            ResourceAmounts need,
-            Predicate<Host> isAllowed,
-            long now) {
+    private Placement placement(DeploymentState deployment, HostNeed need, long now) {
         Map<ProcessId, Integer> slow = new HashMap<>();
         deployment
                 .replicas(replica -> LongStart.SLOW.is(replica, now))
                 .forEach(replica -> slow.merge(replica.host().id(), 1, Integer::sum));
-        boolean avoidsUsedUp = awaitsProcessors(deployment, template);
         return new Placement(
-                        hosts.taking(template).stream()
-                                .filter(host -> !(avoidsUsedUp && host.isUsedUp()))
-                                .toList(),
-                        need,
-                        deployment.replicas(
-                                replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
-                        host -> deployment.backoff().failuresOn(host)
-                                + slow.getOrDefault(host, 0)
-                                + (isDoubted(deployment, host, now) ? 1 : 0)
-                                + risk(deployment, template, host))
-                .among(isAllowed);
+                hosts.all(),
+                need,
+                deployment.replicas(
+                        replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
+                host -> deployment.backoff().failuresOn(host)
+                        + slow.getOrDefault(host, 0)
+                        + (isDoubted(deployment, host, now) ? 1 : 0)
+                        + risk(deployment, need, host));
     }
 
     /** Suspects keep to their group, so that one crash tells much. They and first starts keep away from controllers. */
-    private int risk(DeploymentState deployment, ReplicaTemplate template, ProcessId process) {
-        Neighbours group = deployment.neighbours(template);
+    private int risk(DeploymentState deployment, HostNeed need, ProcessId process) {
+        Neighbours group = need.neighbours();
         if (!group.areSuspects()) {
-            return deployment.trackRecord().hasRun(template.version()) || deployment.isFailing()
-                    ? 0
-                    : hosts.stake(process);
+            return deployment.trackRecord().hasRun(need.version()) || deployment.isFailing() ? 0 : hosts.stake(process);
         }
         Host host = requireNonNull(hosts.find(process));
-        return host.groups().contains(group) ? 0 : 1 + 3 * otherSuspects(host, group) + hosts.stake(process);
+        return host.groups().contains(group) ? 0 : 1 + 3 * host.otherSuspects(group) + hosts.stake(process);
     }
 
     /**
@@ -116,7 +112,7 @@ final class HostChoice {
      */
     String shortage(DeploymentState deployment, Placement placement, Map<Size, String> full) {
         ReplicaTemplate template = deployment.template();
-        if (awaitsProcessors(deployment, template)) {
+        if (!placement.need().waives(NodeFilter.CPU_SATURATED)) {
             return "the CPU of its nodes is saturated, and no other node has capacity";
         }
         if (!deployment.neighbours(template).equals(Neighbours.ORDINARY)) {
@@ -133,10 +129,10 @@ final class HostChoice {
                 + unable.values().iterator().next();
     }
 
-    private String shortage(ReplicaTemplate template, Placement placement) {
-        boolean areTooSmall = hosts.taking(template).isEmpty()
-                && hosts.all().stream().anyMatch(host -> host.takesReplicas(template.version()));
-        return areTooSmall ? "each needs a node with " + Packing.words(template.resources()) : placement.shortage();
+    private static String shortage(ReplicaTemplate template, Placement placement) {
+        return placement.objection() == NodeFilter.TOO_SMALL
+                ? "each needs a node with " + Packing.words(template.resources())
+                : placement.shortage();
     }
 
     /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */
@@ -145,11 +141,5 @@ final class HostChoice {
         return host != null
                 && host.isRemovable()
                 && deployment.backoff().doubt(deployment.id(), host, true, now) != null;
-    }
-
-    /** Whether a further replica waits for a new node, rather than join others that lack processors.  */
-    private boolean awaitsProcessors(DeploymentState deployment, ReplicaTemplate template) {
-        return hosts.supply().mayGrowFor(template.resources(), template.version())
-                && deployment.needsOtherProcessors(hosts);
     }
 }

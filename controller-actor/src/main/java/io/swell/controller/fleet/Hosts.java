@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -232,26 +231,19 @@ final class Hosts {
                         .filter(amount -> amount.getValue() > largest.getOrDefault(amount.getKey(), 0.0))
                         .map(amount -> "each needs %s, the largest of %d nodes has %s"
                                 .formatted(
-                                        Placement.words(Map.of(amount.getKey(), amount.getValue())),
+                                        Packing.words(Map.of(amount.getKey(), amount.getValue())),
                                         hosts.size(),
-                                        Placement.words(
+                                        Packing.words(
                                                 Map.of(amount.getKey(), largest.getOrDefault(amount.getKey(), 0.0)))))
                         .reduce((one, other) -> one + "; " + other)
                         .orElse("");
     }
 
-    /**
-     * The hosts that take such replicas. A quiet replica would also fit on a host that cannot hold it when it is busy; those hosts count only if
-     * no host or pool is large enough.
-     */
-    List<Host> taking(ReplicaTemplate template) {
-        List<Host> willing = hosts.values().stream()
-                .filter(host -> host.takesReplicas(template.version()))
-                .toList();
-        List<Host> large = willing.stream()
-                .filter(host -> host.couldHold(template.resources()))
-                .toList();
-        return large.isEmpty() && !supply.fits(template.resources()) ? willing : large;
+    /** Whether a host that takes replicas of that version, or a pool, has these resources in all. */
+    boolean anyCouldHold(ResourceAmounts need, String version) {
+        return hosts.values().stream()
+                        .anyMatch(host -> host.takesReplicas() && !host.rejects(version) && host.couldHold(need))
+                || supply.fits(need);
     }
 
     /** Null if the process has not reported. */

@@ -1,9 +1,11 @@
 package io.swell.controller.fleet;
 
 import io.swell.shared.config.ResourceAmounts;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Calculates how many replicas fit on a node, for {@link Placement} and for the node planner. */
+/** Calculates how many replicas fit on a node, for the fleet and for the node planner. */
 public final class Packing {
 
     public static final String MEMORY = "memory";
@@ -20,7 +22,19 @@ public final class Packing {
 
     /** Such as {@code cpu 2, gpu 1}. */
     public static String words(ResourceAmounts resources) {
-        return Placement.words(new TreeMap<>(resources.amounts()));
+        return words(resources.amounts());
+    }
+
+    static String words(Map<String, Double> amounts) {
+        return new TreeMap<>(amounts)
+                .entrySet().stream()
+                        .map(amount -> amount.getKey() + " " + number(amount.getValue()))
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String number(double amount) {
+        double rounded = Math.round(amount * 1000) / 1000.0;
+        return rounded == Math.rint(rounded) ? Long.toString((long) rounded) : Double.toString(rounded);
     }
 
     /** Resources other than processors and memory, such as GPUs. */

@@ -1,49 +1,34 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.HostRank.Tenure;
-import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses hosts for new replicas of one deployment, by {@link HostRank}, among those that can be reached, do not leave and have room. */
+/** Chooses hosts for new replicas of one deployment, by {@link HostRank}, among those that pass every {@link NodeFilter}. */
 final class Placement {
 
-    private final List<Host> candidates;
-    private final ResourceAmounts need;
+    private final Collection<Host> hosts;
+    private final HostNeed need;
     private final Map<ProcessId, Integer> replicas = new HashMap<>();
     private final Map<String, Integer> inZones = new HashMap<>();
     private final ToIntFunction<ProcessId> failuresOn;
-    private Predicate<Host> isAllowed = any -> true;
 
-    Placement(
-            Collection<Host> hosts,
-            ResourceAmounts need,
-            Collection<Replica> placed,
-            ToIntFunction<ProcessId> failuresOn) {
-        this.candidates = hosts.stream()
-                .filter(Host::takesReplicas)
-                .sorted(Comparator.comparing(Host::id))
-                .toList();
+    /** @param hosts in order of process */
+    Placement(Collection<Host> hosts, HostNeed need, Collection<Replica> placed, ToIntFunction<ProcessId> failuresOn) {
+        this.hosts = hosts;
         this.need = need;
-
         placed.forEach(replica -> count(replica.host()));
         this.failuresOn = failuresOn;
     }
 
-    /** Tested at each choice, since other deployments are placed in between. */
-    Placement among(Predicate<Host> allowed) {
-        isAllowed = allowed;
-        return this;
+    HostNeed need() {
+        return need;
     }
 
     private void count(Host host) {
@@ -57,12 +42,12 @@ final class Placement {
                 host.isRetiring(),
                 host.isUsedUp(),
                 Tenure.of(host.isRemovable(), host.isRemovable() && (host.serves() || host.isKept())),
-                !need.amounts().isEmpty(),
-                Packing.scarceKinds(host.resources()) - Packing.scarceKinds(need),
+                !need.reserved().amounts().isEmpty(),
+                Packing.scarceKinds(host.resources()) - Packing.scarceKinds(need.reserved()),
                 inZones.getOrDefault(host.node().zone(), 0),
                 replicas.getOrDefault(host.id(), 0),
                 replicas.size() == 1 && replicas.containsKey(host.id()),
-                host.roomFor(need));
+                host.roomFor(need.reserved()));
     }
 
     /** Chooses a host. The caller must add the replica to it before the next call. */
@@ -74,8 +59,9 @@ final class Placement {
     Optional<Host> choose(@Nullable ProcessId reserved) {
         Host best = null;
         HostRank bestRank = null;
-        for (Host host : candidates) {
-            if (host.hasRoomFor(need) && isAllowed.test(host)) {
+        for (Host host : hosts) {
+            // Most hosts of a large cluster are full, so that is asked first.
+            if (host.hasCapacityFor(need) && NodeFilter.first(need, host).isEmpty()) {
                 if (host.id().equals(reserved)) {
                     best = host;
                     break;
@@ -92,44 +78,45 @@ final class Placement {
         return chosen;
     }
 
+    /** What keeps the replica from the host that comes closest to taking it. */
+    NodeFilter objection() {
+        return hosts.stream()
+                .map(this::objection)
+                .max(Comparator.naturalOrder())
+                .orElse(NodeFilter.CLOSED);
+    }
+
+    private NodeFilter objection(Host host) {
+        return NodeFilter.first(need, host).orElse(NodeFilter.NO_CAPACITY);
+    }
+
     /** Why no host fits, in words. */
     String shortage() {
-        if (candidates.isEmpty()) {
-            return "no node takes replicas now";
-        }
-        if (candidates.stream().noneMatch(isAllowed)) {
-            return "all nodes are kept for other deployments";
-        }
-        if (candidates.stream().filter(isAllowed).allMatch(Host::isFull)) {
-            return "the heap of every node is full";
-        }
-        Map<String, Double> wanted = new TreeMap<>(need.amounts());
-        Map<String, Double> missing = new TreeMap<>(wanted);
+        return switch (objection()) {
+            case CLOSED, LACKS_CLASS, TOO_SMALL -> "no node takes replicas now";
+            case OTHER_NEIGHBOURS -> "all nodes are kept for other deployments";
+            case HEAP_FULL -> "the heap of every node is full";
+            case CPU_SATURATED, NO_CAPACITY -> missingResources();
+        };
+    }
+
+    private String missingResources() {
+        Map<String, Double> missing = new HashMap<>(need.reserved().amounts());
         missing.entrySet().removeIf(amount -> mostFree(amount.getKey()) >= amount.getValue());
         if (missing.isEmpty()) {
-            return "no node has %s free together".formatted(words(wanted));
+            return "no node has %s free together".formatted(Packing.words(need.reserved()));
         }
-        Map<String, Double> free = new TreeMap<>();
+        Map<String, Double> free = new HashMap<>();
         missing.keySet().forEach(name -> free.put(name, Math.max(0, mostFree(name))));
-        return "each needs %s, and no node has more than %s free".formatted(words(missing), words(free));
+        return "each needs %s, and no node has more than %s free"
+                .formatted(Packing.words(missing), Packing.words(free));
     }
 
     private double mostFree(String name) {
-        return candidates.stream()
-                .filter(isAllowed)
+        return hosts.stream()
+                .filter(host -> objection(host).compareTo(NodeFilter.OTHER_NEIGHBOURS) > 0)
                 .mapToDouble(host -> host.free(name))
                 .max()
                 .orElse(0);
-    }
-
-    static String words(Map<String, Double> amounts) {
-        return amounts.entrySet().stream()
-                .map(amount -> amount.getKey() + " " + number(amount.getValue()))
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String number(double amount) {
-        double rounded = Math.round(amount * 1000) / 1000.0;
-        return rounded == Math.rint(rounded) ? Long.toString((long) rounded) : Double.toString(rounded);
     }
 }

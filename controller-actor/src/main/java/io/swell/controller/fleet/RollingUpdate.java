@@ -1,7 +1,6 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.Replica.LongStart;
-import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -148,9 +147,10 @@ final class RollingUpdate {
         if (candidates.isEmpty()) {
             return List.of();
         }
-        return hosts.taking(deployment.template()).stream()
-                .filter(host -> host.admits(deployment.id(), deployment.neighbours(deployment.template())))
-                .map(host -> sacrificeOn(host, candidates, deployment.reserved(deployment.template())))
+        HostNeed need = HostChoice.need(deployment, deployment.template(), hosts);
+        return hosts.all().stream()
+                .filter(host -> NodeFilter.first(need, host).orElse(NodeFilter.NO_CAPACITY) == NodeFilter.NO_CAPACITY)
+                .map(host -> sacrificeOn(host, candidates, need))
                 .filter(sacrifice -> !sacrifice.isEmpty())
                 .sorted(Comparator.<List<Replica>>comparingInt(List::size)
                         .thenComparingInt(RollingUpdate::requestsAtRisk))
@@ -167,14 +167,14 @@ final class RollingUpdate {
     }
 
     /** The first candidates on that host that make room; empty if all of them do not. */
-    private static List<Replica> sacrificeOn(Host host, List<Replica> candidates, ResourceAmounts need) {
+    private static List<Replica> sacrificeOn(Host host, List<Replica> candidates, HostNeed need) {
         List<Replica> sacrifice = new ArrayList<>();
         Map<String, Double> released = new HashMap<>();
         for (Replica replica : candidates) {
             if (replica.host() == host) {
                 sacrifice.add(replica);
                 replica.held().amounts().forEach((name, amount) -> released.merge(name, amount, Double::sum));
-                if (host.hasRoomFor(need, released)) {
+                if (host.hasCapacityFor(need, released)) {
                     return sacrifice;
                 }
             }

@@ -101,7 +101,7 @@ final class StartLines {
             DeploymentState deployment = deployments.apply(replica.id().deployment());
             boolean mayNotFit =
                     expectedBytes > host.spareHeap() && deployment.trackRecord().guess(expectedBytes);
-            if (mayNotFit || host.isFull()) {
+            if (mayNotFit || host.isHeapFull()) {
                 deployment.forget(replica);
             } else {
                 replica.release(now);

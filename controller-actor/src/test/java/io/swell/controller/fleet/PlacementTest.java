@@ -3,13 +3,16 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.crashes.Restraint.Sharing;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 
@@ -135,7 +138,14 @@ final class PlacementTest {
     }
 
     private Placement placement(ResourceAmounts need) {
-        return new Placement(hosts, need, placed, host -> 0);
+        return placement(need, host -> 0);
+    }
+
+    private Placement placement(ResourceAmounts size, ToIntFunction<ProcessId> failures) {
+        hosts.sort(Comparator.comparing(Host::id));
+        HostNeed need =
+                new HostNeed(ECHO, "v1", size, size, Neighbours.ORDINARY, Sharing.NOBODY, Set.of(NodeFilter.TOO_SMALL));
+        return new Placement(hosts, need, List.copyOf(placed), failures);
     }
 
     private List<String> choices(ResourceAmounts need, int count) {
@@ -143,7 +153,7 @@ final class PlacementTest {
     }
 
     private List<String> choices(ResourceAmounts need, int count, ToIntFunction<ProcessId> failures) {
-        Placement placement = new Placement(hosts, need, List.copyOf(placed), failures);
+        Placement placement = placement(need, failures);
         List<String> chosen = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             chosen.add(placement

@@ -12,6 +12,7 @@ import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.Roster;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.planning.Room.Need;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.Room.Shapes;
 import io.swell.shared.config.ResourceAmounts;
@@ -113,9 +114,6 @@ public final class Layout {
                     .anyMatch(Room::holdsReserve);
         }
     }
-
-    /** @param version empty if no node rejects it, so that thousands of deployments are placed together */
-    private record Alike(Shape shape, String version, boolean isStarved) {}
 
     /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
     private static final int MOST_DENIED = 2_000;
@@ -234,17 +232,17 @@ public final class Layout {
         Set<String> rejected = new HashSet<>();
         all.forEach(room -> rejected.addAll(room.member().rejected()));
         growths.keySet().forEach(pool -> rejected.addAll(pool.rejections.versions()));
-        Map<Alike, List<Demand>> groups = new LinkedHashMap<>();
+        Map<Need, List<Demand>> groups = new LinkedHashMap<>();
         for (Demand demand : deployments) {
             if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
-                Alike kind = new Alike(
+                Need kind = new Need(
                         shapes.of(demand),
                         rejected.contains(demand.version()) ? demand.version() : "",
                         demand.isStarved());
                 groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
             }
         }
-        for (Alike kind : groups.keySet().stream().sorted(largestFirst()).toList()) {
+        for (Need kind : groups.keySet().stream().sorted(largestFirst()).toList()) {
             List<Demand> group = requireNonNull(groups.get(kind));
             long count = group.stream()
                     .mapToLong(demand -> demand.missing() - kept.getOrDefault(demand.deployment(), 0))
@@ -261,8 +259,8 @@ public final class Layout {
         }
     }
 
-    private Comparator<Alike> largestFirst() {
-        return Comparator.comparingInt((Alike kind) -> -kind.shape().scarceKinds())
+    private Comparator<Need> largestFirst() {
+        return Comparator.comparingInt((Need kind) -> -kind.shape().scarceKinds())
                 .thenComparingDouble(kind -> -largestShare(kind.shape()));
     }
 
@@ -297,15 +295,9 @@ public final class Layout {
      * @return false if some are left, and there is no such pool
      */
     boolean place(Missing missing, List<Pool> pools) {
-        fill(
-                missing.isStarved
-                        ? open.stream()
-                                .filter(room -> !room.member().isUsedUp())
-                                .toList()
-                        : open,
-                missing);
+        fill(open, missing, missing.isStarved);
         while (missing.count > 0) {
-            Room room = best(closed, missing);
+            Room room = best(closed, missing, false);
             if (room == null) {
                 break;
             }
@@ -447,8 +439,12 @@ public final class Layout {
     }
 
     private static void fill(List<Room> rooms, Missing missing) {
+        fill(rooms, missing, false);
+    }
+
+    private static void fill(List<Room> rooms, Missing missing, boolean isStarved) {
         while (missing.count > 0) {
-            Room room = best(rooms, missing);
+            Room room = best(rooms, missing, isStarved);
             if (room == null) {
                 return;
             }
@@ -459,8 +455,8 @@ public final class Layout {
     }
 
     /** Replicas of many deployments are placed together, so their spread is left to the fleet. */
-    private static @Nullable Room best(List<Room> rooms, Missing missing) {
-        return Room.best(rooms, missing.shape, Spread.Counts.NONE, room -> !room.rejects(missing.version));
+    private static @Nullable Room best(List<Room> rooms, Missing missing, boolean isStarved) {
+        return Room.best(rooms, new Need(missing.shape, missing.version, isStarved), Spread.Counts.NONE, any -> true);
     }
 
     /** The shapes of all replicas that could be asked for. */

@@ -1,6 +1,7 @@
 package io.swell.controller.nodes.planning;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
@@ -48,6 +49,10 @@ final class Relocation {
 
     /** Of a replica that declares no resources. */
     private static final double LEAST_WORTH = 1e-9;
+
+    /** From the most basic on. */
+    private static final List<Cause> OBJECTIONS =
+            List.of(Cause.NO_ROOM, Cause.ONLY_SCARCE_ROOM, Cause.NO_CPU, Cause.NO_ROOM_IN_ZONE);
 
     private final Layout layout;
     private final Purpose purpose;
@@ -188,7 +193,10 @@ final class Relocation {
         spread.add(mover.deployment(), mover.from(), -1);
         Spread.Counts others = spread.of(mover.deployment());
         Room to = Room.best(
-                rooms, mover.shape(), others, room -> accepts(room, mover) && keepsSpread(room, mover, others));
+                rooms,
+                new Room.Need(mover.shape(), mover.version(), false),
+                others,
+                room -> accepts(room, mover) && keepsSpread(room, mover, others));
         spread.add(mover.deployment(), to == null ? mover.from() : to, 1);
         if (to != null) {
             moves.add(new Move(mover, to));
@@ -197,16 +205,27 @@ final class Relocation {
         return to != null;
     }
 
-    /** Declared resources may be too low. Packing by them alone would starve replicas, whose growth would add the node again. */
     private boolean accepts(Room room, Mover mover) {
-        if (room == mover.from() || room.isSaturated || room.doubts(mover.version())) {
-            return false;
+        return objection(room, mover) == null;
+    }
+
+    /**
+     * What a move asks beyond the filters; null if the node may have the replica. Declared resources may be too low. Packing by them alone
+     * would starve replicas, whose growth would add the node again.
+     */
+    private @Nullable Cause objection(Room room, Mover mover) {
+        boolean saves = purpose == Purpose.SAVING;
+        if (room == mover.from() || room.doubts(mover.version()) || (saves && !hasHeapFor(room, mover))) {
+            return Cause.NO_ROOM;
         }
-        if (purpose == Purpose.SAVING) {
-            return mover.cpu() <= room.spareCpu() && hasHeapFor(room, mover) && !wastesScarce(room, mover);
+        if (saves && wastesScarce(room, mover)) {
+            return Cause.ONLY_SCARCE_ROOM;
+        }
+        if (room.isSaturated || (saves && mover.cpu() > room.spareCpu())) {
+            return Cause.NO_CPU;
         }
         // Replicas without resources would all fit on one node, so those of each node get an empty one.
-        return !mover.shape().isNothing() || room.host == null || !room.host.serves();
+        return saves || !mover.shape().isNothing() || room.host == null || !room.host.serves() ? null : Cause.NO_ROOM;
     }
 
     /** What a node's replicas have taken since their start may be this one's, unless its deployment has that on both nodes. */
@@ -233,18 +252,13 @@ final class Relocation {
         return purpose == Purpose.NECESSITY || room.isNew() || others.inZoneOf(room) <= others.inZoneOf(mover.from());
     }
 
+    /** The objection to the node that comes closest. If there is none, only the spread over zones kept the replica from it. */
     private Cause whyNoRoom(Mover mover, List<Room> rooms) {
-        List<Room> fitting = rooms.stream()
-                .filter(room -> room != mover.from() && room.roomFor(mover.shape()) >= 1)
-                .filter(room -> !room.doubts(mover.version()) && hasHeapFor(room, mover))
-                .toList();
-        if (fitting.isEmpty()) {
-            return Cause.NO_ROOM;
-        }
-        if (fitting.stream().anyMatch(room -> accepts(room, mover))) {
-            return Cause.NO_ROOM_IN_ZONE;
-        }
-        return fitting.stream().allMatch(room -> wastesScarce(room, mover)) ? Cause.ONLY_SCARCE_ROOM : Cause.NO_CPU;
+        return rooms.stream()
+                .filter(room -> room.roomFor(mover.shape()) >= 1)
+                .map(room -> requireNonNullElse(objection(room, mover), Cause.NO_ROOM_IN_ZONE))
+                .max(Comparator.comparingInt(OBJECTIONS::indexOf))
+                .orElse(Cause.NO_ROOM);
     }
 
     /** Gives all room back. */

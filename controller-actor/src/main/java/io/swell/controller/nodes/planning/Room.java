@@ -10,6 +10,7 @@ import io.swell.controller.fleet.FleetSnapshot.Occupancy;
 import io.swell.controller.fleet.HostRank;
 import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.controller.fleet.Neighbours;
+import io.swell.controller.fleet.NodeFilter;
 import io.swell.controller.fleet.Packing;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The free resources of a running or planned node, while the planner places replicas. Amounts are arrays, since a plan compares them a
  * million times.
  */
-public final class Room {
+public final class Room implements NodeFilter.Node<Room.Need> {
 
     /** Amounts of resources, by their position in {@link Shapes}. */
     public static final class Shape {
@@ -113,6 +114,25 @@ public final class Room {
         }
     }
 
+    /**
+     * What one replica asks of a node.
+     *
+     * @param version empty if no node rejects it, so that thousands of deployments are placed together
+     * @param isStarved whether nodes whose processors are used up are of no use to it
+     */
+    public record Need(Shape shape, String version, boolean isStarved) implements NodeFilter.Need {
+
+        @Override
+        public Neighbours neighbours() {
+            return shape.neighbours;
+        }
+
+        @Override
+        public boolean waives(NodeFilter filter) {
+            return filter == NodeFilter.CPU_SATURATED && !isStarved;
+        }
+    }
+
     /** Replicas or spare room that this plan has put on a node. */
     record Planned(Shape shape, String version, int count) {}
 
@@ -158,6 +178,7 @@ public final class Room {
     private final double[] free;
     private final double cpu;
     private final boolean isFull;
+    private final boolean isUsedUp;
     private Neighbours neighbours;
     private long replicas;
 
@@ -169,7 +190,8 @@ public final class Room {
         this.zone = host == null ? "" : host.node().zone();
         this.isRemovable = pool != null && (host == null || host.kind() == Kind.PLAIN);
         this.serves = host != null && host.serves();
-        this.isSaturated = host != null && serves && host.isUsedUp();
+        this.isUsedUp = host != null && host.isUsedUp();
+        this.isSaturated = isUsedUp && serves;
         this.spareCpu = host == null || (!serves && host.use().isPresent())
                 ? offered.amounts().getOrDefault("cpu", Double.POSITIVE_INFINITY)
                 : host.use()
@@ -197,11 +219,66 @@ public final class Room {
         this.neighbours = occupancy.neighbours();
     }
 
-    /** How many such replicas fit, with a fraction. */
-    public double roomFor(Shape need) {
-        if (isFull || need.nodeCpu > cpu || (replicas > 0 && !neighbours.equals(need.neighbours))) {
-            return 0;
-        }
+    /** How many such replicas fit, with a fraction, whatever their version. */
+    public double roomFor(Shape shape) {
+        return roomFor(new Need(shape, "", false));
+    }
+
+    /** 0 if a filter objects. Most nodes of a large plan are full, so that is asked first. */
+    private double roomFor(Need need) {
+        double room = capacityFor(need.shape());
+        return room >= 1 && NodeFilter.first(need, this).isEmpty() ? room : 0;
+    }
+
+    /** The {@link Layout} offers only nodes that are open, or that it would open. */
+    @Override
+    public boolean takesReplicas() {
+        return true;
+    }
+
+    /** Also while its replicas are failing here. The fleet goes on trying them, but the planner does not count on that. */
+    @Override
+    public boolean rejects(String version) {
+        return host != null && host.rejects(version);
+    }
+
+    @Override
+    public boolean couldHold(Need need) {
+        return need.shape().nodeCpu <= cpu;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return replicas <= 0;
+    }
+
+    @Override
+    public Neighbours neighbours() {
+        return neighbours;
+    }
+
+    /** Only the fleet makes exceptions. */
+    @Override
+    public boolean mayMix(Need need) {
+        return false;
+    }
+
+    @Override
+    public boolean isHeapFull() {
+        return isFull;
+    }
+
+    @Override
+    public boolean isUsedUp() {
+        return isUsedUp;
+    }
+
+    @Override
+    public boolean hasCapacityFor(Need need) {
+        return capacityFor(need.shape()) >= 1;
+    }
+
+    private double capacityFor(Shape need) {
         double room = Integer.MAX_VALUE;
         for (int i = 0; i < need.kinds.length; i++) {
             int kind = need.kinds[i];
@@ -231,11 +308,6 @@ public final class Room {
         return mark != null && mark.reason.has(trait);
     }
 
-    /** Whether it lacks the class of that version, or its replicas are failing here. */
-    boolean rejects(String version) {
-        return host != null && host.rejects(version);
-    }
-
     /** Also whether they have failed here lately. No replica that runs is moved to such a node. */
     boolean doubts(String version) {
         return host != null && host.doubts(version);
@@ -252,13 +324,13 @@ public final class Room {
      *
      * @param others the other replicas of its deployment
      */
-    static @Nullable Room best(List<Room> rooms, Shape shape, Spread.Counts others, Predicate<Room> isAllowed) {
+    static @Nullable Room best(List<Room> rooms, Need need, Spread.Counts others, Predicate<Room> isAllowed) {
         Room best = null;
         HostRank bestRank = null;
         for (Room room : rooms) {
-            double fitting = room.roomFor(shape);
+            double fitting = room.roomFor(need);
             if (fitting >= 1 && isAllowed.test(room)) {
-                HostRank rank = room.rank(shape, others, fitting);
+                HostRank rank = room.rank(need.shape(), others, fitting);
                 if (bestRank == null || rank.compareTo(bestRank) < 0) {
                     best = room;
                     bestRank = rank;
