@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.deploy.Deployer;
 import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.Question;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.ReplicaOperation;
 import io.swell.controller.load.Receipt;
@@ -158,7 +159,7 @@ public final class ControlLoop {
         return fleet.hasWorkers(deployment) ? 0 : autoscaler.usualCallMicros(deployment, nowMicros);
     }
 
-    private void ask(ReplicaFleet.Question question) {
+    private void ask(Question question) {
         ActorRef<HostCommand> host = state.hosts().host(question.host());
         if (host != null) {
             channel.send(new HostCommand.CountRequests(state.term(), question.deployment()), host);

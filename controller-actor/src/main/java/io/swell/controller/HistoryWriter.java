@@ -5,7 +5,7 @@ import akka.actor.typed.eventstream.EventStream;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
-import io.swell.controller.fleet.FleetView.ReplicaCounts;
+import io.swell.controller.fleet.ReplicaCounts;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.history.ArrivalPeriods;
 import io.swell.controller.history.ClusterSample;

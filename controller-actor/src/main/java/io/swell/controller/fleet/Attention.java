@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.ReplicaFleet.Question;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.time.Duration;

@@ -1,13 +1,14 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaLife.Draining;
 import io.swell.controller.fleet.ReplicaLife.Running;
 import io.swell.controller.fleet.ReplicaLife.Starting;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.controller.fleet.StartLimit.Situation;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops replicas until each deployment has its target number. There are three steps: {@link #endUnwanted} stops overdue
@@ -67,6 +70,9 @@ final class DeploymentReconciler {
     private final FleetTiming timing;
     private final Supplier<String> suffixes;
     private final Set<DeploymentId> workers = new HashSet<>();
+    /** For the present turn, hosts with room for the replacements of replicas on a closed host. */
+    private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
+
     private long replicasNumbered;
     private boolean startsOneFirst;
 
@@ -94,6 +100,15 @@ final class DeploymentReconciler {
         return workers.contains(deployment);
     }
 
+    void addDestinations(DeploymentId deployment, List<ProcessId> more) {
+        destinations.computeIfAbsent(deployment, first -> new ArrayDeque<>()).addAll(more);
+    }
+
+    private @Nullable ProcessId nextDestination(DeploymentState deployment) {
+        Queue<ProcessId> left = destinations.get(deployment.id());
+        return left == null ? null : left.poll();
+    }
+
     void endUnwanted(DeploymentState deployment, long now) {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
         endOverdue(deployment, now);
@@ -103,7 +118,7 @@ final class DeploymentReconciler {
         }
         if (!deployment.isDeployed()) {
             deployment.setMisfit("");
-            retire(deployment, deployment.replicas(Replica::isServing), "its deployment was removed", now);
+            retire(deployment, deployment.replicas(Replica::isServing), DrainReason.DEPLOYMENT_REMOVED, now);
             return;
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
@@ -112,7 +127,7 @@ final class DeploymentReconciler {
             retire(
                     deployment,
                     deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
-                    "its node leaves",
+                    DrainReason.NODE_LEAVES,
                     now);
             deployment
                     .hang()
@@ -124,7 +139,7 @@ final class DeploymentReconciler {
             retire(
                     deployment,
                     deployment.replicas(r -> r.isStarting() && deployment.isOutdated(r)),
-                    replacedBy(deployment),
+                    DrainReason.OUTDATED,
                     now);
         }
     }
@@ -168,7 +183,7 @@ final class DeploymentReconciler {
             ReplicaTemplate template = deployment.template();
             boolean isFull = full.containsKey(HostChoice.Size.of(deployment))
                     && next.neighbours().equals(Neighbours.ORDINARY);
-            Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(deployment.takeReserved()))
+            Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(nextDestination(deployment)))
                     .or(() -> choice.lastResort(deployment, template, now));
             if (host.isEmpty()) {
                 deployment.setPending(next.missing(), choice.shortage(deployment, next.placement, full));
@@ -190,6 +205,7 @@ final class DeploymentReconciler {
     }
 
     void drainAndTry(DeploymentState deployment, long now) {
+        destinations.remove(deployment.id());
         if (isPlaced(deployment)) {
             drainUnneeded(deployment, now);
             deployment.trial().ifPresent(trial -> meetTrial(deployment, trial, now));
@@ -198,10 +214,6 @@ final class DeploymentReconciler {
 
     private boolean isPlaced(DeploymentState deployment) {
         return hosts.wasComplete() && deployment.isDeployed() && deployment.hasTarget();
-    }
-
-    private static String replacedBy(DeploymentState deployment) {
-        return "replaced by version " + deployment.template().version();
     }
 
     private void drainUnneeded(DeploymentState deployment, long now) {
@@ -213,21 +225,16 @@ final class DeploymentReconciler {
         retire(
                 deployment,
                 RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
-                "it was replaced on another node",
+                DrainReason.MOVED,
                 now);
-        retire(
-                deployment,
-                RollingUpdate.redundant(deployment, Census.of(deployment, now)),
-                replacedBy(deployment),
-                now);
+        retire(deployment, RollingUpdate.redundant(deployment, Census.of(deployment, now)), DrainReason.OUTDATED, now);
         List<List<Replica>> sacrifices = RollingUpdate.makeRoom(deployment, hosts);
         if (!sacrifices.isEmpty()) {
             deployment.oweRoom(deployment.roomOwed() + sacrifices.size());
-            sacrifices.forEach(
-                    onOneHost -> retire(deployment, onOneHost, "frees capacity: " + replacedBy(deployment), now));
+            sacrifices.forEach(onOneHost -> retire(deployment, onOneHost, DrainReason.FREES_CAPACITY, now));
         }
         List<Replica> tooMany = RollingUpdate.surplus(deployment, Census.of(deployment, now));
-        retire(deployment, tooMany, "the target is " + deployment.target(), now);
+        retire(deployment, tooMany, DrainReason.SURPLUS, now);
     }
 
     /** A configuration on trial that failed once is not started again; the trial ends. */
@@ -241,7 +248,7 @@ final class DeploymentReconciler {
                 deployment.replicas(replica -> deployment.isTried(replica)
                         && replica.isServing()
                         && (replica.host().isVacated() || serving.indexOf(replica) >= trial.replicas())),
-                "it is tried with fewer replicas",
+                DrainReason.SURPLUS_CANARY,
                 now);
         trial.setShortage("");
         Placement placement = choice.placement(deployment, tried, now);
@@ -317,9 +324,9 @@ final class DeploymentReconciler {
     }
 
     /** Drains what runs, stops what starts. */
-    private void retire(DeploymentState deployment, List<Replica> victims, String why, long now) {
+    private void retire(DeploymentState deployment, List<Replica> victims, DrainReason why, long now) {
         for (Replica replica : victims) {
-            String reason = replica.flaw().isEmpty() ? why : "replaced: " + replica.flaw();
+            String reason = replica.flaw().isEmpty() ? why.words(deployment) : "replaced: " + replica.flaw();
             if (replica.life() instanceof Running running) {
                 // A node that is to be retired is open again after a fail-over, until the planner has closed it.
                 boolean movesByChoice = replica.host().phase() == Phase.CLOSED

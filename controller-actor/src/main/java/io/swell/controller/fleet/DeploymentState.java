@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.crashes.Restraint;
-import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -47,9 +46,6 @@ final class DeploymentState {
     private int target = UNSET;
     /** Replicas of the target that found no room and that the load does not need; they are not started. */
     private int forgone;
-
-    /** Hosts with room for the replacements of replicas on a closed host. */
-    private List<ProcessId> reserved = List.of();
 
     private Reservation reservation = Reservation.FULL;
     private int pending;
@@ -274,7 +270,7 @@ final class DeploymentState {
     private void holdAnew() {
         for (Replica replica : replicas(Replica::isServing)) {
             ResourceAmounts amounts = reserved(templateOf(replica.version()));
-            double growth = Reservation.cpu(amounts) - Reservation.cpu(replica.held());
+            double growth = Packing.cpu(amounts) - Packing.cpu(replica.held());
             replica.hold(amounts);
             if (growth > 0) {
                 replica.grow();
@@ -323,25 +319,6 @@ final class DeploymentState {
     /** Replicas that start or run on hosts that keep them. */
     int placed() {
         return count(replica -> replica.isServing() && !isTried(replica) && !replica.mustMove());
-    }
-
-    void reserve(List<ProcessId> hosts) {
-        reserved = Stream.concat(reserved.stream(), hosts.stream()).toList();
-    }
-
-    void dropReserved() {
-        reserved = List.of();
-    }
-
-    /** The host for the next replica; null if none is reserved. */
-    @Nullable
-    ProcessId takeReserved() {
-        if (reserved.isEmpty()) {
-            return null;
-        }
-        ProcessId next = reserved.get(0);
-        reserved = reserved.subList(1, reserved.size());
-        return next;
     }
 
     /** Until a target has been set, the observed replicas are kept. */

@@ -28,23 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boolean allReported) {
 
-    /** How far a host is on its way out. */
-    public enum Phase {
-        OPEN,
-        /** Gets no replicas, and its own are replaced. It may open again. */
-        CLOSED,
-        /** Empty for ever. */
-        SEALED,
-        /** Its process was told to end. */
-        LEAVING
-    }
-
-    /** What kind of process a host is. */
-    public enum Kind {
-        PLAIN,
-        MAY_RUN_CONTROLLER
-    }
-
     /**
      * One host.
      *
@@ -55,13 +38,13 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     public record HostState(
             ProcessId process,
             HostNode node,
-            Kind kind,
+            HostKind kind,
             Phase phase,
             boolean reachable,
             ResourceAmounts resources,
             List<Held> replicas,
             Map<String, String> refusedVersions,
-            Map<String, Doubt> doubts,
+            Map<String, HostDoubt> doubts,
             Optional<HostUse> use,
             Occupancy occupancy) {
 
@@ -131,14 +114,6 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     /**
-     * Replicas of a deployment have failed on a host.
-     *
-     * @param isAcute whether they still do, as far as is known
-     * @param isNodesFault whether they have started on another node of its pool meanwhile
-     */
-    public record Doubt(DeploymentId deployment, String cause, boolean isAcute, boolean isNodesFault) {}
-
-    /**
      * A replica that takes room.
      *
      * @param serving false if it drains or ends, or is only another attempt on a host that rejects it
@@ -186,7 +161,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             Predicate<DeploymentId> hasOwnReserve,
             long now) {
         List<Demand> demands = new ArrayList<>(deployments.size());
-        Map<Host, Map<String, Doubt>> doubts = new HashMap<>();
+        Map<Host, Map<String, HostDoubt>> doubts = new HashMap<>();
         for (DeploymentState deployment : deployments) {
             if (deployment.isDeployed() && deployment.hasTarget()) {
                 noteDoubts(deployment, hosts, doubts, now);
@@ -204,11 +179,11 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     }
 
     private static void noteDoubts(
-            DeploymentState deployment, Hosts hosts, Map<Host, Map<String, Doubt>> doubts, long now) {
-        if (deployment.backoff().hasSuspects()) {
+            DeploymentState deployment, Hosts hosts, Map<Host, Map<String, HostDoubt>> doubts, long now) {
+        if (deployment.backoff().hasFailingHosts()) {
             boolean isFailing = deployment.isFailing();
             for (Host host : hosts.all()) {
-                Doubt doubt = deployment.backoff().doubt(deployment.id(), host, isFailing, now);
+                HostDoubt doubt = deployment.backoff().doubt(deployment.id(), host, isFailing, now);
                 if (doubt != null) {
                     doubts.computeIfAbsent(host, first -> new HashMap<>())
                             .put(deployment.template().version(), doubt);
@@ -217,13 +192,13 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         }
     }
 
-    private static boolean isAttempt(Replica replica, @Nullable Doubt doubt) {
+    private static boolean isAttempt(Replica replica, @Nullable HostDoubt doubt) {
         return replica.isStarting() && doubt != null && doubt.isAcute();
     }
 
     private static Demand demand(DeploymentState deployment, int needed, boolean hasOwnReserve, Hosts hosts, long now) {
         boolean fails = deployment.isFailing();
-        int attempts = deployment.backoff().hasSuspects()
+        int attempts = deployment.backoff().hasFailingHosts()
                 ? deployment.count(replica -> deployment.isCurrent(replica)
                         && !replica.host().isVacated()
                         && isAttempt(replica, deployment.backoff().doubt(deployment.id(), replica.host(), fails, now)))
@@ -278,7 +253,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.neighbours(tried));
     }
 
-    private static HostState state(Host host, Kind kind, Map<String, Doubt> doubts) {
+    private static HostState state(Host host, HostKind kind, Map<String, HostDoubt> doubts) {
         List<Held> held = new ArrayList<>(host.size());
         for (Replica replica : host.replicas()) {
             held.add(new Held(

@@ -257,16 +257,4 @@ public record FleetView(
         /** Replicas fail to start again and again, or crash soon after; retries continue. */
         UNHEALTHY
     }
-
-    /**
-     * Replicas of one deployment, of all versions.
-     *
-     * @param starting ordered, not running yet
-     * @param running ready and not draining
-     * @param draining finishing their requests
-     */
-    public record ReplicaCounts(int starting, int running, int draining) {
-
-        static final ReplicaCounts NONE = new ReplicaCounts(0, 0, 0);
-    }
 }

@@ -1,7 +1,6 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.crashes.Restraint.Sharing;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;

@@ -3,7 +3,6 @@ package io.swell.controller.fleet;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.crashes.Restraint.Sharing;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
 import io.swell.controller.fleet.Replica.LongStart;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
@@ -137,7 +136,7 @@ final class HostChoice {
 
     /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */
     private boolean isDoubted(DeploymentState deployment, ProcessId process, long now) {
-        Host host = deployment.backoff().hasSuspects() ? hosts.find(process) : null;
+        Host host = deployment.backoff().hasFailingHosts() ? hosts.find(process) : null;
         return host != null
                 && host.isRemovable()
                 && deployment.backoff().doubt(deployment.id(), host, true, now) != null;

@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
@@ -110,8 +109,8 @@ final class Hosts {
         return process.equals(controller) ? 2 : mayRunController.contains(process) ? 1 : 0;
     }
 
-    Kind kindOf(Host host) {
-        return mayRunController.contains(host.id()) ? Kind.MAY_RUN_CONTROLLER : Kind.PLAIN;
+    HostKind kindOf(Host host) {
+        return mayRunController.contains(host.id()) ? HostKind.MAY_RUN_CONTROLLER : HostKind.PLAIN;
     }
 
     /** By version, why the host has said that its replicas cannot start there. */

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 /** Calculates how many replicas fit on a node, for the fleet and for the node planner. */
 public final class Packing {
 
+    static final String CPU = "cpu";
     public static final String MEMORY = "memory";
 
     /** Amounts closer than this, relative to what the node has, are equal: ten times 0.1 fits into 1. */
@@ -41,12 +42,16 @@ public final class Packing {
     public static int scarceKinds(ResourceAmounts resources) {
         int kinds = 0;
         for (String name : resources.amounts().keySet()) {
-            kinds += name.equals("cpu") || name.equals(MEMORY) ? 0 : 1;
+            kinds += name.equals(CPU) || name.equals(MEMORY) ? 0 : 1;
         }
         return kinds;
     }
 
     static double memory(ResourceAmounts resources) {
         return resources.amounts().getOrDefault(MEMORY, 0.0);
+    }
+
+    public static double cpu(ResourceAmounts resources) {
+        return resources.amounts().getOrDefault(CPU, 0.0);
     }
 }

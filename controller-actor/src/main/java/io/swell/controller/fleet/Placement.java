@@ -55,14 +55,14 @@ final class Placement {
         return choose(null);
     }
 
-    /** @param reserved the host that the node planner has chosen by the same rule, with all replicas of a node in view; null for none */
-    Optional<Host> choose(@Nullable ProcessId reserved) {
+    /** @param destination the host that the node planner has chosen by the same rule, with all replicas of a node in view; null for none */
+    Optional<Host> choose(@Nullable ProcessId destination) {
         Host best = null;
         HostRank bestRank = null;
         for (Host host : hosts) {
             // Most hosts of a large cluster are full, so that is asked first.
             if (host.hasCapacityFor(need) && NodeFilter.first(need, host).isEmpty()) {
-                if (host.id().equals(reserved)) {
+                if (host.id().equals(destination)) {
                     best = host;
                     break;
                 }

@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** The controller's record of one replica: its id, its host and its state. */
 final class Replica {
 
+    /**
+     * By how much of a replica's declared processors its host may be overbooked before the replica moves. The load of quiet
+     * deployments goes up and down, and their common reserve is there to absorb that.
+     */
+    private static final double TOLERATED_OVERBOOKING = 0.25;
+
     private final ReplicaId id;
     private String version;
     private final Host host;
@@ -81,7 +87,7 @@ final class Replica {
         return knownSinceMicros;
     }
 
-    /** Whether its start waits in {@link StartLines}, so that its host does not know it. */
+    /** Whether its start waits for its turn, so that its host does not know it. */
     boolean isQueued() {
         return isQueued;
     }
@@ -127,9 +133,18 @@ final class Replica {
     /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
     void checkFit(ResourceAmounts declared) {
         if (hasGrown && isRunning()) {
-            hasOutgrownHost = Reservation.overbooks(this, declared);
+            hasOutgrownHost = overbooksHost(declared);
             hasGrown = hasOutgrownHost;
         }
+    }
+
+    /** Whether its host lacks the processors for it, beside the other replicas that stay there. */
+    private boolean overbooksHost(ResourceAmounts declared) {
+        double reserved = 0;
+        for (Replica each : host.replicas()) {
+            reserved += each == this || (each.isServing() && !each.mustMove()) ? Packing.cpu(each.held) : 0;
+        }
+        return reserved > Packing.cpu(host.resources()) + TOLERATED_OVERBOOKING * Packing.cpu(declared);
     }
 
     boolean hasOutgrownHost() {

@@ -1,9 +1,7 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.FleetView.ReplicaCounts;
 import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
@@ -54,9 +52,6 @@ public final class ReplicaFleet {
     private long hostNews;
     private boolean began;
     private long latestMicros;
-
-    /** A question to a host: how many requests do its replicas of a deployment have? Its next report answers it. */
-    public record Question(ProcessId host, DeploymentId deployment) {}
 
     /**
      * @param settle how long a new fleet waits for the next of the expected hosts to report
@@ -215,7 +210,7 @@ public final class ReplicaFleet {
      * @param evicts whether they also drain if no replacement finds room and no node can be added
      */
     public void close(ProcessId process, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts) {
-        destinations.forEach((deployment, to) -> state(deployment).reserve(to));
+        destinations.forEach(reconciler::addDestinations);
         setClosed(process, true, evicts);
     }
 
@@ -314,7 +309,7 @@ public final class ReplicaFleet {
         observations.measure(host, changes, !heap.equals(host.heap()), latestMicros);
         if (isNews) {
             hostNews++;
-            boolean isRemovable = hosts.kindOf(host) == Kind.PLAIN
+            boolean isRemovable = hosts.kindOf(host) == HostKind.PLAIN
                     && hosts.supply().isPool(host.node().pool());
             host.setRemovableBy(isRemovable ? hosts.supply() : null);
             touchAllOn(host);
@@ -432,7 +427,6 @@ public final class ReplicaFleet {
     }
 
     private void finish(DeploymentState deployment, OrderBook orders) {
-        deployment.dropReserved();
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiry().endsMicros(timing.orderTimeoutMicros()));

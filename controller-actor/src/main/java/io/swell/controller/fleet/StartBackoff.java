@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.FleetSnapshot.Doubt;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ final class StartBackoff {
     private Map<ProcessId, Integer> failuresByHost = Map.of();
 
     /** Null while nothing has failed. */
-    private @Nullable Suspects suspects;
+    private @Nullable FailingHosts failingHosts;
 
     private int failedStarts;
     private int crashes;
@@ -55,8 +54,8 @@ final class StartBackoff {
     }
 
     void started(Host host, long now) {
-        if (suspects != null) {
-            suspects.started(host, now);
+        if (failingHosts != null) {
+            failingHosts.started(host, now);
         }
         failedStarts = 0;
         if (crashes == 0) {
@@ -77,8 +76,8 @@ final class StartBackoff {
             return;
         }
         quietAtMicros = starting ? Micros.after(now, timing.stableMicros()) : Micros.NEVER;
-        if (!starting && suspects != null) {
-            suspects.forgetCrashes();
+        if (!starting && failingHosts != null) {
+            failingHosts.forgetCrashes();
         }
         if (!starting && failedStarts > 0) {
             crashes = 0;
@@ -89,7 +88,7 @@ final class StartBackoff {
 
     /** Resets all failures, for new code or configuration. */
     void reset() {
-        suspects = null;
+        failingHosts = null;
         forgetFailures();
     }
 
@@ -108,9 +107,9 @@ final class StartBackoff {
         if (failuresByHost.containsKey(host)) {
             failuresByHost.remove(host);
         }
-        if (suspects != null) {
-            suspects.hostGone(host);
-            suspects = suspects.isEmpty() && failedStarts == 0 ? null : suspects;
+        if (failingHosts != null) {
+            failingHosts.hostGone(host);
+            failingHosts = failingHosts.isEmpty() && failedStarts == 0 ? null : failingHosts;
         }
     }
 
@@ -121,19 +120,19 @@ final class StartBackoff {
         return waited;
     }
 
-    boolean hasSuspects() {
-        return suspects != null;
+    boolean hasFailingHosts() {
+        return failingHosts != null;
     }
 
     /** Whether all recent failures were on one host. */
     boolean blamesOneHost() {
-        return suspects != null && suspects.isOneHost();
+        return failingHosts != null && failingHosts.isOneHost();
     }
 
     /** Null unless the deployment's replicas have failed on that host. */
     @Nullable
-    Doubt doubt(DeploymentId deployment, Host host, boolean isFailing, long now) {
-        return suspects == null ? null : suspects.of(deployment, host, isFailing ? rounds : 0, now);
+    HostDoubt doubt(DeploymentId deployment, Host host, boolean isFailing, long now) {
+        return failingHosts == null ? null : failingHosts.of(deployment, host, isFailing ? rounds : 0, now);
     }
 
     /**
@@ -182,8 +181,8 @@ final class StartBackoff {
     }
 
     private void failed(Replica replica, boolean isCrash, String detail, long now) {
-        suspects = suspects == null ? new Suspects() : suspects;
-        suspects.failed(replica.host(), isCrash, detail, now);
+        failingHosts = failingHosts == null ? new FailingHosts() : failingHosts;
+        failingHosts.failed(replica.host(), isCrash, detail, now);
         if (failuresByHost.isEmpty()) {
             failuresByHost = new HashMap<>(2);
         }

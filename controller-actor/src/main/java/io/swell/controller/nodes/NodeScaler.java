@@ -6,7 +6,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.HostKind;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
@@ -257,7 +257,7 @@ public final class NodeScaler {
      */
     private List<DeploymentId> unread(FleetSnapshot snapshot, Predicate<String> isScaled, long nowMicros) {
         Set<String> removable = snapshot.hosts().stream()
-                .filter(host -> host.kind() != Kind.MAY_RUN_CONTROLLER
+                .filter(host -> host.kind() != HostKind.MAY_RUN_CONTROLLER
                         && isScaled.test(host.node().pool()))
                 .map(host -> host.process().address())
                 .collect(Collectors.toSet());

@@ -2,7 +2,6 @@ package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.HostChanges.Reception;
-import io.swell.controller.fleet.ReplicaFleet.Question;
 import io.swell.controller.fleet.ReplicaOperation.Drain;
 import io.swell.controller.fleet.ReplicaOperation.Start;
 import io.swell.controller.fleet.ReplicaOperation.Stop;

@@ -146,7 +146,7 @@ final class Scene {
 
     /** Lets hosts answer open questions about running requests; returns whether there were any. */
     boolean answerQuestions() {
-        Set<ReplicaFleet.Question> questions = fleet.takeQuestions();
+        Set<Question> questions = fleet.takeQuestions();
         questions.forEach(question -> hosts.values().forEach(host -> host.answer(question)));
         hosts.values().forEach(this::report);
         return !questions.isEmpty();

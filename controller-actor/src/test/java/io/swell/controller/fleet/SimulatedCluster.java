@@ -102,7 +102,7 @@ final class SimulatedCluster {
         List<ReplicaOperation> planned = fleet.plan(now);
         somethingHappened = false;
         invariants.planned(planned, expected);
-        for (ReplicaFleet.Question question : fleet.takeQuestions()) {
+        for (Question question : fleet.takeQuestions()) {
             if (!faults || chance(0.8)) {
                 hosts.values().forEach(host -> host.answer(question));
             }

@@ -3,9 +3,9 @@ package io.swell.controller.nodes.machines;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.HostKind;
 import io.swell.controller.fleet.Packing;
+import io.swell.controller.fleet.Phase;
 import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.provider.NodeListing;
@@ -382,7 +382,7 @@ public final class Pool {
      * @param open nodes that the pool would have with it
      */
     public Optional<StayReason> whyKeeps(HostState host, int open) {
-        if (host.kind() != Kind.PLAIN) {
+        if (host.kind() != HostKind.PLAIN) {
             return Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
         }
         if (isOwn() && !isMatched(host)) {

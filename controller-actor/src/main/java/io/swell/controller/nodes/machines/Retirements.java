@@ -3,8 +3,8 @@ package io.swell.controller.nodes.machines;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.HostKind;
+import io.swell.controller.fleet.Phase;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;
@@ -107,7 +107,7 @@ public final class Retirements {
     }
 
     private boolean canRetire(HostState host) {
-        return host.kind() == Kind.PLAIN && pool.isOwn() && pool.isMatched(host);
+        return host.kind() == HostKind.PLAIN && pool.isOwn() && pool.isMatched(host);
     }
 
     private @Nullable Mark find(
@@ -198,7 +198,7 @@ public final class Retirements {
         if (entry.isShared()) {
             return Optional.of(new StayReason(Cause.SHARED_ID));
         }
-        return host.kind() == Kind.PLAIN ? Optional.empty() : Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
+        return host.kind() == HostKind.PLAIN ? Optional.empty() : Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
     }
 
     public PoolOrders orders() {

@@ -1,8 +1,8 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.HostKind;
+import io.swell.controller.fleet.Phase;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +51,7 @@ public final class Strangers {
 
     private static @Nullable Mismatch mismatch(HostState host, @Nullable Pool pool) {
         if (host.node().pool().isEmpty()) {
-            return host.kind() == Kind.MAY_RUN_CONTROLLER ? null : Mismatch.NO_POOL;
+            return host.kind() == HostKind.MAY_RUN_CONTROLLER ? null : Mismatch.NO_POOL;
         }
         if (pool == null) {
             return Mismatch.UNKNOWN_POOL;

@@ -3,7 +3,7 @@ package io.swell.controller.nodes.planning;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
+import io.swell.controller.fleet.HostKind;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.shared.config.ResourceAmounts;
@@ -71,7 +71,7 @@ public record NodeDemand(int present, int wanted) {
         return new HostState(
                 host.process(),
                 new HostNode(pool, host.process().address(), false, false, node.requestsAtRisk(), node.zone()),
-                Kind.PLAIN,
+                HostKind.PLAIN,
                 host.phase(),
                 host.reachable(),
                 host.resources(),

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
 import io.swell.controller.fleet.FleetSnapshot.Occupancy;
+import io.swell.controller.fleet.HostKind;
 import io.swell.controller.fleet.HostRank;
 import io.swell.controller.fleet.HostRank.Tenure;
 import io.swell.controller.fleet.Neighbours;
@@ -85,8 +85,9 @@ public final class Room implements NodeFilter.Node<Room.Need> {
 
         /** Of one replica, which fits only beside its neighbours, and on a node that could hold it when it is busy. */
         Shape of(Demand demand) {
-            double declared = cpuOf(demand.declared());
-            return of(demand.resources(), demand.neighbours(), cpuOf(demand.resources()) < declared ? declared : 0);
+            double declared = Packing.cpu(demand.declared());
+            return of(
+                    demand.resources(), demand.neighbours(), Packing.cpu(demand.resources()) < declared ? declared : 0);
         }
 
         Shape of(ResourceAmounts resources, Neighbours neighbours) {
@@ -188,7 +189,7 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         this.pool = pool;
         this.mark = host == null || pool == null ? null : pool.retirements.of(host);
         this.zone = host == null ? "" : host.node().zone();
-        this.isRemovable = pool != null && (host == null || host.kind() == Kind.PLAIN);
+        this.isRemovable = pool != null && (host == null || host.kind() == HostKind.PLAIN);
         this.serves = host != null && host.serves();
         this.isUsedUp = host != null && host.isUsedUp();
         this.isSaturated = isUsedUp && serves;
@@ -214,7 +215,7 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         if (occupancy.unreservedBytes() > 0) {
             take(shapes.of(new ResourceAmounts(Map.of(Packing.MEMORY, occupancy.unreservedBytes()))), 1);
         }
-        this.cpu = cpuOf(offered);
+        this.cpu = Packing.cpu(offered);
         this.isFull = occupancy.isFull();
         this.neighbours = occupancy.neighbours();
     }
@@ -424,9 +425,5 @@ public final class Room implements NodeFilter.Node<Room.Need> {
             share = kind < size.length && size[kind] > 0 ? Math.max(share, need.amounts[i] / size[kind]) : share;
         }
         return share;
-    }
-
-    private static double cpuOf(ResourceAmounts resources) {
-        return resources.amounts().getOrDefault("cpu", 0.0);
     }
 }

@@ -6,9 +6,9 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.FleetSnapshot.Kind;
-import io.swell.controller.fleet.FleetSnapshot.Phase;
+import io.swell.controller.fleet.HostKind;
 import io.swell.controller.fleet.Neighbours;
+import io.swell.controller.fleet.Phase;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -119,7 +119,7 @@ class NodeDemandTest {
         hosts.add(new HostState(
                 new ProcessId("h" + hosts.size() + ":1", 1),
                 HostNode.OUTSIDE,
-                Kind.MAY_RUN_CONTROLLER,
+                HostKind.MAY_RUN_CONTROLLER,
                 phase,
                 reachable,
                 offered,

@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.FleetSnapshot.Doubt;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * do not tell a sick host from broken code or a database that is down. The host is at fault only if a replica has started on another
  * node of its pool in between.
  */
-final class Suspects {
+final class FailingHosts {
 
     /** Failures on a host from which on it is doubted. */
     private static final int FEWEST_FAILURES = 2;
@@ -25,8 +24,8 @@ final class Suspects {
     /** After an outage that has passed, an empty host gets its next replica within this time, if any is missing. */
     private static final long RETRY_MICROS = 5_000_000;
 
-    private static final class Suspect {
-        int failures;
+    private static final class Failures {
+        int count;
         boolean hasCrashed;
         long latestMicros;
         String cause = "";
@@ -36,22 +35,22 @@ final class Suspects {
         Host contrast;
 
         long contrastMicros;
-        int failuresBeforeContrast;
+        int countBeforeContrast;
     }
 
-    private final Map<Host, Suspect> suspects = new HashMap<>(2);
+    private final Map<Host, Failures> byHost = new HashMap<>(2);
     /** When the present series of failed starts began. */
     private long sinceMicros = Micros.NEVER;
 
     private String latestCause = "";
 
     void failed(Host host, boolean isCrash, String cause, long now) {
-        suspects.values().removeIf(each -> now - each.latestMicros > REMEMBERED_MICROS);
-        Suspect suspect = suspects.computeIfAbsent(host, first -> new Suspect());
-        suspect.failures++;
-        suspect.hasCrashed |= isCrash;
-        suspect.latestMicros = now;
-        suspect.cause = cause;
+        byHost.values().removeIf(each -> now - each.latestMicros > REMEMBERED_MICROS);
+        Failures failures = byHost.computeIfAbsent(host, first -> new Failures());
+        failures.count++;
+        failures.hasCrashed |= isCrash;
+        failures.latestMicros = now;
+        failures.cause = cause;
         latestCause = cause;
         sinceMicros = isCrash ? sinceMicros : Math.min(sinceMicros, now);
     }
@@ -59,37 +58,37 @@ final class Suspects {
     /** A start clears a host of failed starts, but not of crashes. */
     void started(Host host, long now) {
         sinceMicros = Micros.NEVER;
-        suspects.computeIfPresent(host, (same, suspect) -> suspect.hasCrashed ? suspect : null);
-        suspects.forEach((other, suspect) -> {
+        byHost.computeIfPresent(host, (same, failures) -> failures.hasCrashed ? failures : null);
+        byHost.forEach((other, failures) -> {
             if (other != host
                     && other.node().pool().equals(host.node().pool())
-                    && (suspect.contrast == null || suspects.containsKey(suspect.contrast))) {
-                suspect.contrast = host;
-                suspect.contrastMicros = now;
-                suspect.failuresBeforeContrast = suspect.failures;
+                    && (failures.contrast == null || byHost.containsKey(failures.contrast))) {
+                failures.contrast = host;
+                failures.contrastMicros = now;
+                failures.countBeforeContrast = failures.count;
             }
         });
     }
 
     /** Nothing has failed for a stable time. */
     void forgetCrashes() {
-        suspects.values().removeIf(suspect -> suspect.hasCrashed);
+        byHost.values().removeIf(failures -> failures.hasCrashed);
     }
 
     void hostGone(ProcessId process) {
-        suspects.keySet().removeIf(host -> host.id().equals(process));
+        byHost.keySet().removeIf(host -> host.id().equals(process));
     }
 
     boolean isEmpty() {
-        return suspects.isEmpty();
+        return byHost.isEmpty();
     }
 
     /** Whether only one host has failed. */
     boolean isOneHost() {
-        return suspects.size() == 1;
+        return byHost.size() == 1;
     }
 
-    /** Whether the failures have lasted so long that only a host which has joined since is above suspicion. */
+    /** Whether the failures have lasted so long that only a host which has joined since is not doubted. */
     private boolean includes(Host host, int rounds) {
         return rounds >= ROUNDS_FOR_ALL && sinceMicros != Micros.NEVER && host.joinedMicros() <= sinceMicros;
     }
@@ -100,15 +99,15 @@ final class Suspects {
      * @param rounds of failures in a row; 0 unless the deployment is failing now
      */
     @Nullable
-    Doubt of(DeploymentId deployment, Host host, int rounds, long now) {
-        Suspect suspect = suspects.get(host);
-        if (suspect == null || suspect.failures < FEWEST_FAILURES || now - suspect.latestMicros > REMEMBERED_MICROS) {
-            return includes(host, rounds) ? new Doubt(deployment, latestCause, true, false) : null;
+    HostDoubt of(DeploymentId deployment, Host host, int rounds, long now) {
+        Failures failures = byHost.get(host);
+        if (failures == null || failures.count < FEWEST_FAILURES || now - failures.latestMicros > REMEMBERED_MICROS) {
+            return includes(host, rounds) ? new HostDoubt(deployment, latestCause, true, false) : null;
         }
-        boolean isAtFault = suspect.contrast != null
-                && !suspects.containsKey(suspect.contrast)
-                && (suspect.failures - suspect.failuresBeforeContrast >= FEWEST_FAILURES
-                        || (host.size() == 0 && now - suspect.contrastMicros >= RETRY_MICROS));
-        return new Doubt(deployment, suspect.cause, isAtFault || rounds > 0, isAtFault);
+        boolean isAtFault = failures.contrast != null
+                && !byHost.containsKey(failures.contrast)
+                && (failures.count - failures.countBeforeContrast >= FEWEST_FAILURES
+                        || (host.size() == 0 && now - failures.contrastMicros >= RETRY_MICROS));
+        return new HostDoubt(deployment, failures.cause, isAtFault || rounds > 0, isAtFault);
     }
 }
