@@ -2,8 +2,8 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import io.swell.controller.fleet.HostChanges;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;

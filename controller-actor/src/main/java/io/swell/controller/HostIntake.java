@@ -1,8 +1,8 @@
 package io.swell.controller;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.fleet.HostChanges.Reception;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;

@@ -3,6 +3,17 @@ package io.swell.controller.fleet;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.deployments.DeploymentState;
+import io.swell.controller.fleet.deployments.HostDoubt;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.deployments.ReplicaTrial;
+import io.swell.controller.fleet.hosts.Host;
+import io.swell.controller.fleet.hosts.HostKind;
+import io.swell.controller.fleet.hosts.Hosts;
+import io.swell.controller.fleet.hosts.Neighbours;
+import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.controller.fleet.planning.StartLimit;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

@@ -1,7 +1,11 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.crashes.Restraint;
-import io.swell.controller.fleet.Replica.LongStart;
+import io.swell.controller.fleet.deployments.DeploymentState;
+import io.swell.controller.fleet.hosts.Hosts;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.controller.fleet.hosts.Replica.LongStart;
+import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.shared.id.ProcessId;
 import java.util.Collections;
 import java.util.Comparator;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.NodeSupply;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.NodeSupply;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.controller.nodes.machines.NodeCommand;

@@ -4,7 +4,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.fleet.Reservation;
+import io.swell.controller.fleet.deployments.Reservation;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.slots.CallUse;
 import io.swell.shared.config.DeploymentConfig;

@@ -3,7 +3,7 @@ package io.swell.controller.nodes;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.controller.nodes.machines.Retirements;

@@ -3,6 +3,7 @@ package io.swell.controller.fleet;
 import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;

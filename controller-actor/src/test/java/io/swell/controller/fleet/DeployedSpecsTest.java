@@ -2,6 +2,7 @@ package io.swell.controller.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;

@@ -1,10 +1,13 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.HostChanges.Reception;
-import io.swell.controller.fleet.ReplicaOperation.Drain;
-import io.swell.controller.fleet.ReplicaOperation.Start;
-import io.swell.controller.fleet.ReplicaOperation.Stop;
+import io.swell.controller.fleet.deployments.Question;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Drain;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Start;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Stop;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;

@@ -2,11 +2,12 @@ package io.swell.controller.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.ReplicaLife.Draining;
-import io.swell.controller.fleet.ReplicaLife.Running;
-import io.swell.controller.fleet.ReplicaLife.Starting;
-import io.swell.controller.fleet.ReplicaLife.Stopped;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.ReplicaLife;
+import io.swell.controller.fleet.hosts.ReplicaLife.Draining;
+import io.swell.controller.fleet.hosts.ReplicaLife.Running;
+import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
+import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;

@@ -4,7 +4,7 @@ import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.HashMap;

@@ -4,9 +4,10 @@ import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.HostChanges.Reception;
-import io.swell.controller.fleet.ReplicaOperation.Start;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Start;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import org.junit.jupiter.api.Test;
 

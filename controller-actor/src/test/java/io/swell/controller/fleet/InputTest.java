@@ -3,6 +3,9 @@ package io.swell.controller.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.controller.fleet.deployments.FleetTiming;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.Micros;
 import io.swell.shared.config.ResourceAmounts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

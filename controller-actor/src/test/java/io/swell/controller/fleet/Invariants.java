@@ -3,10 +3,14 @@ package io.swell.controller.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.ReplicaOperation.Drain;
-import io.swell.controller.fleet.ReplicaOperation.Start;
-import io.swell.controller.fleet.ReplicaOperation.Stop;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Drain;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Start;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Stop;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.Micros;
+import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;

@@ -5,6 +5,7 @@ import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;

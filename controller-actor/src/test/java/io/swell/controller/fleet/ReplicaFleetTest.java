@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.HostChanges.Reception;
-import io.swell.controller.fleet.ReplicaOperation.Start;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Start;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.util.List;

@@ -4,7 +4,11 @@ import static io.swell.controller.fleet.Scene.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.planning.Census;
+import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;

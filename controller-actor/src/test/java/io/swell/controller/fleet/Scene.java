@@ -1,9 +1,13 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.ReplicaOperation.Drain;
-import io.swell.controller.fleet.ReplicaOperation.Start;
-import io.swell.controller.fleet.ReplicaOperation.Stop;
+import io.swell.controller.fleet.deployments.Question;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Drain;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Start;
+import io.swell.controller.fleet.deployments.ReplicaOperation.Stop;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -23,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A fleet, a few hosts, and a clock that tests advance. Orders are repeated after 2 s, starts back off from 1 s to 16
  * s, three failures make a deployment unhealthy, and a new fleet waits up to 10 s for its hosts.
  */
-final class Scene {
+public final class Scene {
 
     static final DeploymentId ID = new DeploymentId("echo");
     static final ControllerSettings SETTINGS = new ControllerSettings(
@@ -62,7 +66,7 @@ final class Scene {
         return scene;
     }
 
-    static ResourceAmounts cpu(double amount) {
+    public static ResourceAmounts cpu(double amount) {
         return new ResourceAmounts(Map.of("cpu", amount));
     }
 

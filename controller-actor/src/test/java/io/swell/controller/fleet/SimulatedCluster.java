@@ -1,7 +1,11 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.HostChanges.Reception;
+import io.swell.controller.fleet.deployments.Question;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;

@@ -2,7 +2,7 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.ResourceAmounts;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.nodes.SimulatedPlatform.Fate;
 import io.swell.controller.nodes.SimulatedPlatform.Machine;
 import io.swell.controller.nodes.machines.NodeCommand;

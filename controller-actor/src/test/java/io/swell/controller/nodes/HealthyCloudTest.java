@@ -2,7 +2,7 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

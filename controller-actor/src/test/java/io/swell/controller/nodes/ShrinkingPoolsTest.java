@@ -3,7 +3,7 @@ package io.swell.controller.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Times;

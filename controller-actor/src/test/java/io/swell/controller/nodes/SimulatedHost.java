@@ -1,8 +1,8 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.fleet.HostChanges;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;

@@ -1,6 +1,6 @@
 package io.swell.simulator.cost;
 
-import io.swell.controller.fleet.Packing;
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.swell.simulator.swell;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.decision.ScalingOrder;
-import io.swell.controller.fleet.Packing;
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;

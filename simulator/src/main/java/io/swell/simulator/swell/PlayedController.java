@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;

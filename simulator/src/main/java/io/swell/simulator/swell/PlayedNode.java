@@ -1,8 +1,8 @@
 package io.swell.simulator.swell;
 
-import io.swell.controller.fleet.HostChanges;
-import io.swell.controller.fleet.HostChanges.ObservedReplica;
-import io.swell.controller.fleet.ReplicaOperation;
+import io.swell.controller.fleet.deployments.ReplicaOperation;
+import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.id.ProcessId;

@@ -2,7 +2,7 @@ package io.swell.controller.nodes.accounting;
 
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Roster;
 import io.swell.controller.nodes.machines.Roster.Entry;

@@ -3,8 +3,8 @@ package io.swell.controller.nodes.machines;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.HostKind;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.HostKind;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;

@@ -1,7 +1,7 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.OpenOrders.Order;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;

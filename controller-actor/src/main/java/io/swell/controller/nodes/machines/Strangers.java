@@ -1,8 +1,8 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.HostKind;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.HostKind;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
 import java.util.HashMap;

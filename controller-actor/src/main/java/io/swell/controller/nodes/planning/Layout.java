@@ -6,7 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.Roster;

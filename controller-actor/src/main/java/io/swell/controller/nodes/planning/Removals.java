@@ -3,7 +3,7 @@ package io.swell.controller.nodes.planning;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.fleet.Phase;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;

@@ -1,0 +1,129 @@
+package io.swell.controller.fleet.deployments;
+
+import io.swell.controller.fleet.hosts.Micros;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A queue of the deployments whose replicas must be reconciled, because something changed or a timer is due. The others cost nothing. */
+public final class Attention {
+
+    private record Due(long atMicros, DeploymentId deployment) {}
+
+    private final Queue<DeploymentId> order = new ArrayDeque<>();
+    private final Set<DeploymentId> touched = new HashSet<>();
+    private final Set<DeploymentId> unplaced = new LinkedHashSet<>();
+    private final Map<DeploymentId, Due> dueOf = new HashMap<>();
+    private final TreeSet<Due> due =
+            new TreeSet<>(Comparator.comparingLong(Due::atMicros).thenComparing(Due::deployment));
+    private Set<DeploymentId> routingChanges = new LinkedHashSet<>();
+    private Set<Question> questions = new LinkedHashSet<>();
+    private Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
+
+    public void touch(DeploymentId deployment) {
+        if (touched.add(deployment)) {
+            order.add(deployment);
+        }
+    }
+
+    /** A host has room again: deployments with replicas that fitted on no host must be planned. */
+    public void touchUnplaced() {
+        unplaced.forEach(this::touch);
+    }
+
+    void setUnplaced(DeploymentId deployment, boolean isUnplaced) {
+        if (isUnplaced) {
+            unplaced.add(deployment);
+        } else {
+            unplaced.remove(deployment);
+        }
+    }
+
+    public Set<DeploymentId> unplaced() {
+        return Set.copyOf(unplaced);
+    }
+
+    /** The deployment's routes may have changed: where its replicas are, or that they cannot start. */
+    public void routingChanged(DeploymentId deployment) {
+        routingChanges.add(deployment);
+    }
+
+    public Set<DeploymentId> takeRoutingChanges() {
+        Set<DeploymentId> taken = routingChanges;
+        routingChanges = new LinkedHashSet<>();
+        return taken;
+    }
+
+    /** The host must count the requests of its replicas of the deployment. */
+    void ask(ProcessId host, DeploymentId deployment) {
+        questions.add(new Question(host, deployment));
+    }
+
+    public Set<Question> takeQuestions() {
+        Set<Question> taken = questions;
+        questions = new LinkedHashSet<>();
+        return taken;
+    }
+
+    /** @param atMicros when the deployment must be planned though nothing happens; replaces the earlier time */
+    public void schedule(DeploymentId deployment, long atMicros) {
+        Due before = dueOf.remove(deployment);
+        if (before != null) {
+            due.remove(before);
+        }
+        if (atMicros != Micros.NEVER) {
+            Due entry = new Due(atMicros, deployment);
+            dueOf.put(deployment, entry);
+            due.add(entry);
+        }
+    }
+
+    public void forget(DeploymentId deployment) {
+        schedule(deployment, Micros.NEVER);
+        unplaced.remove(deployment);
+    }
+
+    public boolean isEmpty() {
+        return order.isEmpty();
+    }
+
+    /** The next deployment to plan, or null. */
+    public @Nullable DeploymentId next(long now) {
+        while (!due.isEmpty() && due.first().atMicros() <= now) {
+            DeploymentId deployment = due.first().deployment();
+            schedule(deployment, Micros.NEVER);
+            touch(deployment);
+        }
+        DeploymentId deployment = order.poll();
+        if (deployment != null) {
+            touched.remove(deployment);
+        }
+        return deployment;
+    }
+
+    public long dueMicros() {
+        return due.isEmpty() ? Micros.NEVER : due.first().atMicros();
+    }
+
+    void started(DeploymentId deployment, Duration coldStart) {
+        coldStarts.computeIfAbsent(deployment, first -> new ArrayList<>()).add(coldStart);
+    }
+
+    public Map<DeploymentId, List<Duration>> takeColdStarts() {
+        Map<DeploymentId, List<Duration>> taken = coldStarts;
+        coldStarts = new HashMap<>();
+        return taken;
+    }
+}

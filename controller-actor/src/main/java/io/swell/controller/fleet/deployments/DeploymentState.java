@@ -1,0 +1,533 @@
+package io.swell.controller.fleet.deployments;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.hosts.Host;
+import io.swell.controller.fleet.hosts.Hosts;
+import io.swell.controller.fleet.hosts.Micros;
+import io.swell.controller.fleet.hosts.Neighbours;
+import io.swell.controller.fleet.hosts.Packing;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.controller.fleet.hosts.ReplicaLife;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The target of one deployment and the state of its replicas. */
+public final class DeploymentState {
+
+    /** Drain timeout of replicas whose template is not known any more; their host has its own. */
+    private static final Duration UNKNOWN_GRACE = Duration.ofMinutes(10);
+
+    private static final int UNSET = -1;
+
+    private final DeploymentId id;
+    private final Attention attention;
+    private final StartBackoff backoff;
+    private final Hang hang = new Hang();
+    private final TrackRecord trackRecord = new TrackRecord();
+    private final BusyInquiry inquiry = new BusyInquiry();
+    private final Reconfiguration reconfiguration = new Reconfiguration();
+    private final List<Replica> replicas = new ArrayList<>(1);
+    private @Nullable ReplicaTemplate wanted;
+    /** Templates of other versions that replicas may have; usually none. */
+    private List<ReplicaTemplate> older = List.of();
+
+    private @Nullable ReplicaTrial trial;
+
+    /** A replica beyond the target that will replace another one. */
+    private @Nullable Replica mover;
+
+    private int target = UNSET;
+    /** Replicas of the target that found no room and that the load does not need; they are not started. */
+    private int forgone;
+
+    private Reservation reservation = Reservation.FULL;
+    private int pending;
+    private String shortage = "";
+    private String misfit = "";
+    private int roomOwed;
+
+    public DeploymentState(DeploymentId id, Attention attention, StartBackoff backoff) {
+        this.id = id;
+        this.attention = attention;
+        this.backoff = backoff;
+    }
+
+    public DeploymentId id() {
+        return id;
+    }
+
+    public StartBackoff backoff() {
+        return backoff;
+    }
+
+    public TrackRecord trackRecord() {
+        return trackRecord;
+    }
+
+    /** Of the present version. */
+    public Restraint restraint() {
+        return wanted == null ? Restraint.NONE : trackRecord.restraint(wanted.version());
+    }
+
+    public Neighbours neighbours(ReplicaTemplate template) {
+        if (template.isDedicated()) {
+            return new Neighbours(id.name(), true);
+        }
+        String suspects = trackRecord.restraint(template.version()).group();
+        return suspects.isEmpty() ? Neighbours.ORDINARY : new Neighbours(suspects, false);
+    }
+
+    public void regroup() {
+        replicas.forEach(replica -> replica.setNeighbours(neighbours(templateOf(replica.version()))));
+    }
+
+    /** Whether older replicas must stay, since the present version may not last. */
+    public boolean isInDoubt() {
+        return backoff.hasEarlyCrashes() || !restraint().equals(Restraint.NONE);
+    }
+
+    /** Takes the largest size that the hosts of its running replicas have measured. */
+    public void measureHeap() {
+        double bytes = replicas(Replica::isRunning).stream()
+                .mapToDouble(each -> each.host().heapOf(id))
+                .max()
+                .orElse(0);
+        if (trackRecord.measured(bytes)) {
+            holdAnew();
+            attention.touchUnplaced();
+        }
+    }
+
+    public Hang hang() {
+        return hang;
+    }
+
+    public Reconfiguration reconfiguration() {
+        return reconfiguration;
+    }
+
+    public void deploy(ReplicaTemplate template) {
+        if (template.equals(wanted)) {
+            return;
+        }
+        older = templates().filter(known -> isInUse(known.version())).toList();
+        wanted = template;
+        trackRecord.retain(version -> isInUse(version) || version.equals(template.version()));
+        reconfiguration.restart();
+        endTrial();
+        replicas.forEach(replica -> replica.hold(reserved(templateOf(replica.version()))));
+        attention.touchUnplaced(); // they may hold less now
+        backoff.reset();
+        roomOwed = 0;
+    }
+
+    private Stream<ReplicaTemplate> templates() {
+        return Stream.of(Stream.ofNullable(wanted), Stream.ofNullable(tried()), older.stream())
+                .flatMap(each -> each);
+    }
+
+    /** Runs some replicas of another version beside those of the target. */
+    public void tryOut(ReplicaTemplate template, int count) {
+        if (trial == null || !template.equals(trial.template())) {
+            trial = new ReplicaTrial(template);
+        }
+        trial.setReplicas(count);
+    }
+
+    /** Replicas of the version on trial are outdated from now on, unless it was deployed. */
+    public void endTrial() {
+        ReplicaTemplate tried = tried();
+        if (tried != null) {
+            if (!tried.equals(wanted)) {
+                reconfiguration.reject(tried.version());
+            }
+            older = templates().filter(known -> !known.equals(wanted)).toList();
+            trial = null;
+        }
+    }
+
+    public Optional<ReplicaTrial> trial() {
+        return Optional.ofNullable(trial);
+    }
+
+    public Optional<ReplicaTrial> trialOf(String version) {
+        return trial().filter(each -> each.template().version().equals(version));
+    }
+
+    /** Null without a trial. */
+    public @Nullable ReplicaTemplate tried() {
+        return trial == null ? null : trial.template();
+    }
+
+    public boolean isTried(Replica replica) {
+        return trial != null && trial.template().version().equals(replica.version());
+    }
+
+    private boolean isInUse(String version) {
+        return replicas.stream().anyMatch(replica -> replica.version().equals(version));
+    }
+
+    /** Starts no longer wait because of failures on that host, or for room on it. */
+    public void hostGone(ProcessId host) {
+        backoff.hostGone(host);
+        roomOwed = 0;
+    }
+
+    public void remove() {
+        older = templates().toList();
+        wanted = null;
+        endTrial();
+        target = UNSET;
+        forgone = 0;
+        inquiry.end();
+        hang.end();
+        setPending(0, "");
+        backoff.reset();
+    }
+
+    public boolean isDeployed() {
+        return wanted != null;
+    }
+
+    /** Only while {@link #isDeployed()}. */
+    public ReplicaTemplate template() {
+        return requireNonNull(wanted);
+    }
+
+    /**
+     * The template of that version. If it is older than this controller and not known, the present one is assumed, with
+     * a long drain timeout.
+     */
+    public ReplicaTemplate templateOf(String version) {
+        if (wanted != null && wanted.version().equals(version)) {
+            return wanted;
+        }
+        if (trial != null && trial.template().version().equals(version)) {
+            return trial.template();
+        }
+        for (ReplicaTemplate known : older) {
+            if (known.version().equals(version)) {
+                return known;
+            }
+        }
+        ResourceAmounts size = wanted == null ? ResourceAmounts.NONE : wanted.resources();
+        return new ReplicaTemplate(version, size, UNKNOWN_GRACE, version, wanted != null && wanted.isDedicated());
+    }
+
+    /** Whether it has the present version, or is about to get it, and no problem. */
+    public boolean isCurrent(Replica replica) {
+        return wanted != null
+                && (wanted.version().equals(replica.version()) || reconfiguration.awaits(replica, this))
+                && replica.flaw().isEmpty();
+    }
+
+    public boolean isOlder(Replica replica) {
+        return wanted != null && !wanted.version().equals(replica.version()) && !isTried(replica);
+    }
+
+    /** Whether it must be replaced, because of its version or a problem. */
+    public boolean isOutdated(Replica replica) {
+        return wanted != null && !isCurrent(replica) && !isTried(replica);
+    }
+
+    public void setTarget(int replicaCount) {
+        forgone = Math.max(0, forgone - Math.max(0, target - replicaCount));
+        boolean hadSeveral = target > 1;
+        target = replicaCount;
+        if (hadSeveral != (target > 1)) {
+            holdAnew();
+        }
+    }
+
+    /** Returns whether that is a change. */
+    public boolean setReservation(Reservation changed) {
+        if (changed.equals(reservation)) {
+            return false;
+        }
+        reservation = changed;
+        holdAnew();
+        return true;
+    }
+
+    /** What a replica of that template reserves now. */
+    public ResourceAmounts reserved(ReplicaTemplate template) {
+        return trackRecord.withHeap(reservedAsDeclared(template));
+    }
+
+    public ResourceAmounts reservedAsDeclared(ReplicaTemplate template) {
+        return misfit.isEmpty() ? reservation.of(template.resources(), target) : template.resources();
+    }
+
+    /** Replicas that drain keep what they hold. */
+    private void holdAnew() {
+        for (Replica replica : replicas(Replica::isServing)) {
+            ResourceAmounts amounts = reserved(templateOf(replica.version()));
+            double growth = Packing.cpu(amounts) - Packing.cpu(replica.held());
+            replica.hold(amounts);
+            if (growth > 0) {
+                replica.grow();
+            } else if (growth < 0) {
+                attention.touchUnplaced();
+            }
+        }
+    }
+
+    public void checkFit() {
+        replicas.forEach(
+                replica -> replica.checkFit(templateOf(replica.version()).resources()));
+    }
+
+    /**
+     * Whether a replica may start on a host whose processors are all reserved. Otherwise a deployment that has given up its processors
+     * could lose its only replica to a crash, or never be updated.
+     */
+    public boolean mayOverbook() {
+        return reservation.mayShare()
+                && misfit.isEmpty()
+                && placed() <= 1
+                && count(replica -> replica.isServing()
+                                && isCurrent(replica)
+                                && !replica.host().isVacated())
+                        == 0;
+    }
+
+    /** The target as it was set. */
+    public int fullTarget() {
+        return target;
+    }
+
+    public int forgone() {
+        return forgone;
+    }
+
+    /** Gives up replicas without room as far as the load does not need them, or takes them back. Returns whether that changed. */
+    public boolean need(int replicaCount) {
+        int before = forgone;
+        int withoutRoom = pending > 0 ? Math.max(forgone, target - placed()) : forgone;
+        forgone = Math.max(0, Math.min(withoutRoom, target - replicaCount));
+        return forgone != before;
+    }
+
+    /** Replicas that start or run on hosts that keep them. */
+    public int placed() {
+        return count(replica -> replica.isServing() && !isTried(replica) && !replica.mustMove());
+    }
+
+    /** Until a target has been set, the observed replicas are kept. */
+    public boolean hasTarget() {
+        return target != UNSET;
+    }
+
+    public int target() {
+        return hasTarget() ? target - forgone : count(replica -> replica.isServing() && !isTried(replica));
+    }
+
+    public void setPending(int replicaCount, String why) {
+        if (shortage.isEmpty() != why.isEmpty()) {
+            attention.routingChanged(id); // its routes say why no replica runs
+        }
+        pending = replicaCount;
+        shortage = why;
+        attention.setUnplaced(id, replicaCount > 0);
+    }
+
+    /** @param why a replica fits on no host, even an empty one; blank if it fits */
+    public void setMisfit(String why) {
+        if (misfit.isEmpty() != why.isEmpty()) {
+            attention.routingChanged(id); // its routes say whether it can start
+        }
+        misfit = why;
+    }
+
+    public String misfit() {
+        return misfit;
+    }
+
+    public int pending() {
+        return pending;
+    }
+
+    public String shortage() {
+        return shortage;
+    }
+
+    /**
+     * New replicas for which others were removed to make room, and which have not started yet. Before they have, no
+     * more replicas that work are removed.
+     */
+    public int roomOwed() {
+        return roomOwed;
+    }
+
+    public void oweRoom(int newReplicas) {
+        roomOwed = Math.max(0, newReplicas);
+    }
+
+    public void add(Replica replica) {
+        replicas.add(replica);
+        replica.host().add(replica);
+        replica.setNeighbours(neighbours(templateOf(replica.version())));
+        replica.hold(reserved(templateOf(replica.version())));
+        if (replica.isRunning()) {
+            attention.routingChanged(id);
+        }
+    }
+
+    /** Changes the state of a replica. No other method does. */
+    public void move(Replica replica, ReplicaLife next) {
+        boolean wasRunning = replica.isRunning();
+        if (replica.isStarting() && next instanceof ReplicaLife.Running running) {
+            attention.started(id, Duration.ofNanos(1_000 * (running.sinceMicros() - replica.knownSinceMicros())));
+        }
+        replica.moveTo(next);
+        if (wasRunning != replica.isRunning()) {
+            attention.routingChanged(id);
+        }
+    }
+
+    /**
+     * Whether the hosts have counted the requests of its running replicas. If not, they are asked, and the deployment
+     * is planned again when they answer.
+     */
+    public boolean knowsHowBusy(long now, long patienceMicros) {
+        return inquiry.isAnswered(replicas(Replica::isRunning), host -> attention.ask(host, id), now, patienceMicros);
+    }
+
+    public BusyInquiry inquiry() {
+        return inquiry;
+    }
+
+    public void addMover(Replica replica) {
+        mover = replica;
+        add(replica);
+    }
+
+    /** Whether a replica beyond the target starts or warms up. */
+    public boolean isMoving() {
+        return mover != null && (mover.isStarting() || mover.isWarming());
+    }
+
+    /** Whether the replica beyond the target serves. */
+    public boolean hasMoved() {
+        return mover != null && mover.isRunning();
+    }
+
+    /** Whether a move has ended: it has succeeded, or may take very long. */
+    public boolean isAtRest() {
+        return isSettled()
+                || pending > 0
+                || !isDeployed()
+                || isInDoubt()
+                || !backoff.trouble().isEmpty();
+    }
+
+    /** Whether it has exactly the replicas it should have, without problems. */
+    public boolean isSettled() {
+        return isDeployed()
+                && replicas.size() == target()
+                && restraint().equals(Restraint.NONE)
+                && backoff.trouble().isEmpty()
+                && replicas.stream()
+                        .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());
+    }
+
+    /** The replica is gone; its resources are free. */
+    public void forget(Replica replica) {
+        replicas.remove(replica);
+        if (replica.equals(mover)) {
+            mover = null;
+        }
+        replica.host().remove(replica);
+        if (replica.isRunning()) {
+            attention.routingChanged(id);
+        }
+        attention.touchUnplaced();
+    }
+
+    public boolean isEmpty() {
+        return replicas.isEmpty();
+    }
+
+    public List<Replica> replicas() {
+        return new ArrayList<>(replicas);
+    }
+
+    public List<Replica> replicas(Predicate<Replica> which) {
+        List<Replica> found = new ArrayList<>();
+        for (Replica replica : replicas) {
+            if (which.test(replica)) {
+                found.add(replica);
+            }
+        }
+        return found;
+    }
+
+    public ReplicaCounts counts() {
+        int starting = 0;
+        int running = 0;
+        int draining = 0;
+        for (Replica replica : replicas) {
+            starting += replica.isStarting() ? 1 : 0;
+            running += replica.isRunning() ? 1 : 0;
+            draining += replica.isDraining() ? 1 : 0;
+        }
+        return new ReplicaCounts(starting, running, draining);
+    }
+
+    public int count(Predicate<Replica> which) {
+        int count = 0;
+        for (Replica replica : replicas) {
+            count += which.test(replica) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /**
+     * Whether its replicas fail, as opposed to one having failed that is no longer needed. Replicas that wait for their replacement count as
+     * running, or one old failure would call off every later move.
+     */
+    public boolean isFailing() {
+        return !backoff.trouble().isEmpty()
+                && (backoff.quietAtMicros() != Micros.NEVER
+                        || count(replica -> replica.isRunning() && isCurrent(replica)) < target());
+    }
+
+    /** Whether further replicas are of use only on hosts with free processors. Replacements and trials take any room. */
+    public boolean needsOtherProcessors(Hosts hosts) {
+        return hosts.anyIsUsedUp()
+                && tried() == null
+                && count(replica -> replica.isServing() && (isOutdated(replica) || replica.mustMove())) == 0
+                && processors().isStarved();
+    }
+
+    /** What the hosts of its running replicas have measured. */
+    public ProcessorUse processors() {
+        Map<Host, Integer> byHost = new HashMap<>();
+        replicas(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        ProcessorUse sum = new ProcessorUse(id());
+        byHost.forEach((host, count) -> {
+            sum.offers(host.resources().amounts().getOrDefault("cpu", 0.0));
+            HostUse use = host.use();
+            if (use == null) {
+                sum.add(count);
+            } else {
+                sum.add(count, use);
+            }
+        });
+        return sum;
+    }
+}

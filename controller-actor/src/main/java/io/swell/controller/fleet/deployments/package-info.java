@@ -1,0 +1,8 @@
+/**
+ * Internal. What each deployment should have, and what its replicas have done. Read {@link
+ * io.swell.controller.fleet.deployments.DeploymentState} first.
+ */
+@NullMarked
+package io.swell.controller.fleet.deployments;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,391 @@
+package io.swell.controller.fleet.hosts;
+
+import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.HostsAnswer.HostStatus;
+import io.swell.shared.protocol.hosts.HostHeap;
+import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The controller's record of one node that runs replicas: its resources, its replicas, and whether it can be reached. Free resources
+ * are summed again after a change, so that rounding errors do not accumulate.
+ */
+public final class Host implements NodeFilter.Node<HostNeed> {
+
+    private final ProcessId id;
+    private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
+    private ResourceAmounts resources = ResourceAmounts.NONE;
+    private boolean leaving;
+    private HostNode node = HostNode.OUTSIDE;
+    private @Nullable HostUse use;
+    private boolean closed;
+    private boolean evicts;
+    /** Of its pool, if Swell may remove it. */
+    private @Nullable NodeSupply supply;
+
+    private long joinedMicros;
+    private boolean reachable;
+    private long sequence = HostChanges.EVERYTHING;
+    private @Nullable Map<String, Double> free;
+    private @Nullable Set<Neighbours> groups;
+    /** By version, why none of its replicas can start here. Most hosts share an empty map, to save memory. */
+    private Map<String, String> unable = Map.of();
+
+    public Host(ProcessId id, boolean reachable) {
+        this.id = id;
+        this.reachable = reachable;
+    }
+
+    public ProcessId id() {
+        return id;
+    }
+
+    /** Sequence of the latest report; {@link HostChanges#EVERYTHING} for none. */
+    long sequence() {
+        return sequence;
+    }
+
+    /** Takes in what a report says of the host itself. Returns whether that is new. */
+    public boolean accept(HostChanges changes) {
+        boolean isNews = sequence == HostChanges.EVERYTHING
+                || leaving != changes.leaving()
+                || node().sealed() != changes.node().map(HostNode::sealed).orElse(false)
+                || !resources.equals(changes.resources());
+        sequence = changes.sequence();
+        node = changes.node().orElse(HostNode.OUTSIDE);
+        if (isNews) {
+            leaving = changes.leaving();
+            resources = changes.resources();
+        }
+        recount();
+        return isNews;
+    }
+
+    public ResourceAmounts resources() {
+        return resources;
+    }
+
+    public void setReachable(boolean isReachable) {
+        reachable = isReachable;
+    }
+
+    public boolean isReachable() {
+        return reachable;
+    }
+
+    public boolean isLeaving() {
+        return leaving;
+    }
+
+    public HostNode node() {
+        return node;
+    }
+
+    /** When this controller got its first report. */
+    public long joinedMicros() {
+        return joinedMicros;
+    }
+
+    public void setJoined(long micros) {
+        joinedMicros = micros;
+    }
+
+    /** @param pools null if Swell never removes it */
+    public void setRemovableBy(@Nullable NodeSupply pools) {
+        supply = pools;
+    }
+
+    /** Whether it is in a pool and cannot run the controller. Replicas are packed on such hosts. */
+    public boolean isRemovable() {
+        return supply != null;
+    }
+
+    public boolean isRetiring() {
+        return supply != null && supply.isRetiring(id, node());
+    }
+
+    /** Whether it is removable, but its pool keeps it even if it is empty. */
+    public boolean isKept() {
+        return supply != null && supply.keepsAllOf(node().pool());
+    }
+
+    void setUse(@Nullable HostUse measured) {
+        use = measured;
+    }
+
+    /** Null before it has measured. */
+    public @Nullable HostUse use() {
+        return use;
+    }
+
+    @Override
+    public boolean isUsedUp() {
+        return use != null && use.usedUp();
+    }
+
+    public void setClosed(boolean isClosed, boolean evictsReplicas) {
+        closed = isClosed;
+        evicts = evictsReplicas;
+    }
+
+    /** Whether its replicas drain even if no replacement finds room. */
+    public boolean mustEmpty() {
+        return leaving || evicts;
+    }
+
+    public Phase phase() {
+        if (leaving) {
+            return Phase.LEAVING;
+        }
+        if (node().sealed()) {
+            return Phase.SEALED;
+        }
+        return closed ? Phase.CLOSED : Phase.OPEN;
+    }
+
+    /** Whether its replicas must be replaced elsewhere. */
+    public boolean isVacated() {
+        return phase() != Phase.OPEN;
+    }
+
+    @Override
+    public boolean takesReplicas() {
+        return reachable && !isVacated();
+    }
+
+    /** The largest share of a resource that starting and running replicas take. */
+    public double fill() {
+        double fullest = 0;
+        for (Map.Entry<String, Double> offered : resources.amounts().entrySet()) {
+            double used = 0;
+            for (Replica replica : replicas.values()) {
+                used += replica.isServing() ? replica.held().amounts().getOrDefault(offered.getKey(), 0.0) : 0;
+            }
+            fullest = Math.max(fullest, used / offered.getValue());
+        }
+        return fullest;
+    }
+
+    /** Whether a replica starts or runs here. */
+    public boolean serves() {
+        return replicas.values().stream().anyMatch(Replica::isServing);
+    }
+
+    @Override
+    public boolean rejects(String version) {
+        return unable.containsKey(version);
+    }
+
+    /** By version, why no replica of it can start here. */
+    Map<String, String> unable() {
+        return unable;
+    }
+
+    /** @param problems by version; an empty one says that its replicas can start here */
+    public void checked(Map<String, String> problems) {
+        Map<String, String> known = new HashMap<>(unable);
+        known.putAll(problems);
+        known.values().removeIf(String::isEmpty);
+        unable = known.isEmpty() ? Map.of() : known;
+    }
+
+    public void add(Replica replica) {
+        replicas.put(replica.id(), replica);
+        recount();
+    }
+
+    public void remove(Replica replica) {
+        replicas.remove(replica.id());
+        recount();
+    }
+
+    public @Nullable Replica find(ReplicaId replica) {
+        return replicas.get(replica);
+    }
+
+    /** Orders may have been lost while it was unreachable. */
+    public void repeatStops() {
+        for (Replica replica : replicas.values()) {
+            if (replica.life() instanceof Stopped stopped) {
+                replica.moveTo(stopped.anew());
+            }
+        }
+    }
+
+    public int size() {
+        return replicas.size();
+    }
+
+    /** A copy, so that the caller may remove replicas in a loop. */
+    public List<Replica> replicas() {
+        return new ArrayList<>(replicas.values());
+    }
+
+    void recount() {
+        free = null;
+        groups = null;
+    }
+
+    /** Those of its replicas. */
+    public Set<Neighbours> groups() {
+        if (groups == null) {
+            groups = new HashSet<>(2);
+            for (Replica replica : replicas.values()) {
+                groups.add(replica.neighbours());
+            }
+        }
+        return groups;
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return replicas.isEmpty();
+    }
+
+    @Override
+    public Neighbours neighbours() {
+        return Neighbours.of(groups());
+    }
+
+    /** An update may change {@code dedicated-nodes} in place. Other replicas mix as a last resort. */
+    @Override
+    public boolean mayMix(HostNeed need) {
+        if (need.neighbours().isDedicated() || neighbours().isDedicated()) {
+            return replicas.keySet().stream().allMatch(each -> each.deployment().equals(need.deployment()));
+        }
+        return need.sharing() == Sharing.ANYONE
+                || (need.sharing() == Sharing.NO_OTHER_GROUP && otherSuspects(need.neighbours()) == 0);
+    }
+
+    /** How many groups of suspects it has beside that one. */
+    public int otherSuspects(Neighbours group) {
+        return (int) groups().stream()
+                .filter(each -> each.areSuspects() && !each.equals(group))
+                .count();
+    }
+
+    /** Empty unless it measures its heap and offers memory. */
+    public Optional<HostHeap> heap() {
+        return node().heap().filter(any -> Packing.memory(resources) > 0);
+    }
+
+    public boolean isMeasuring() {
+        return heap().filter(HostHeap::measuring).isPresent();
+    }
+
+    /** The heap that a replica of the deployment took here, in bytes. What runs here must also fit on another such node. */
+    public double heapOf(DeploymentId deployment) {
+        return Math.min(
+                Packing.memory(resources),
+                heap().map(heap -> heap.bytesOf(deployment)).orElse(0.0));
+    }
+
+    /** Bytes of the heap that further replicas may take. Unlimited while none runs, since a new node would have no more. */
+    public double spareHeap() {
+        return heap().filter(any -> replicas.values().stream().anyMatch(each -> !each.isStarting()))
+                .map(HostHeap::spareBytes)
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    @Override
+    public boolean isHeapFull() {
+        return spareHeap() <= 0;
+    }
+
+    /** The memory that its started replicas reserve. */
+    public double startedBytes() {
+        return replicas.values().stream()
+                .filter(each -> !each.isStarting())
+                .mapToDouble(each -> Packing.memory(each.held()))
+                .sum();
+    }
+
+    /** Offered memory that is in use though no replica reserves it. An offer above the heap's size includes native memory, which is not measured. */
+    public double unreservedBytes() {
+        double offered = Packing.memory(resources);
+        return heap().filter(heap -> offered <= (heap.maxMib() + 1.0) * HostHeap.MIB)
+                        .isEmpty()
+                ? 0
+                : Math.max(0, offered - startedBytes() - spareHeap());
+    }
+
+    public double free(String name) {
+        return free().getOrDefault(name, 0.0);
+    }
+
+    private Map<String, Double> free() {
+        Map<String, Double> known = free;
+        if (known == null) {
+            known = countFree();
+            free = known;
+        }
+        return known;
+    }
+
+    public HostStatus room() {
+        return new HostStatus(
+                id.address(), replicas.size(), resources.amounts(), Map.copyOf(free()), Optional.ofNullable(use));
+    }
+
+    @Override
+    public boolean couldHold(HostNeed need) {
+        return couldHold(need.declared());
+    }
+
+    boolean couldHold(ResourceAmounts need) {
+        return fits(need, resources.amounts(), Map.of());
+    }
+
+    @Override
+    public boolean hasCapacityFor(HostNeed need) {
+        return hasCapacityFor(need, Map.of());
+    }
+
+    /** @param released resources that would be free in addition */
+    public boolean hasCapacityFor(HostNeed need, Map<String, Double> released) {
+        return fits(need.reserved(), free(), released);
+    }
+
+    private boolean fits(ResourceAmounts need, Map<String, Double> available, Map<String, Double> more) {
+        for (Map.Entry<String, Double> amount : need.amounts().entrySet()) {
+            String name = amount.getKey();
+            double sum = available.getOrDefault(name, 0.0) + more.getOrDefault(name, 0.0);
+            if (Packing.roomFor(amount.getValue(), sum, resources.amounts().getOrDefault(name, 0.0)) < 1) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** How many replicas with this need would fit, with a fraction. If they need nothing, an emptier host has more room. */
+    public double roomFor(ResourceAmounts need) {
+        return need.amounts().entrySet().stream()
+                .filter(amount -> amount.getValue() > 0)
+                .mapToDouble(amount -> free(amount.getKey()) / amount.getValue())
+                .min()
+                .orElse(-replicas.size());
+    }
+
+    private Map<String, Double> countFree() {
+        Map<String, Double> amounts = new HashMap<>(resources.amounts());
+        for (Replica replica : replicas.values()) {
+            replica.held().amounts().forEach((name, amount) -> amounts.merge(name, -amount, Double::sum));
+        }
+        amounts.computeIfPresent(Packing.MEMORY, (name, bytes) -> bytes - unreservedBytes());
+        return amounts;
+    }
+}

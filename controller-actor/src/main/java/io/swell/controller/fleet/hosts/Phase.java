@@ -1,0 +1,12 @@
+package io.swell.controller.fleet.hosts;
+
+/** How far a host is on its way out. */
+public enum Phase {
+    OPEN,
+    /** Gets no replicas, and its own are replaced. It may open again. */
+    CLOSED,
+    /** Empty for ever. */
+    SEALED,
+    /** Its process was told to end. */
+    LEAVING
+}

@@ -1,0 +1,304 @@
+package io.swell.controller.fleet.hosts;
+
+import io.swell.controller.fleet.hosts.ReplicaLife.Draining;
+import io.swell.controller.fleet.hosts.ReplicaLife.Running;
+import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.routes.ReplicaPlace;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The controller's record of one replica: its id, its host and its state. */
+public final class Replica {
+
+    /**
+     * By how much of a replica's declared processors its host may be overbooked before the replica moves. The load of quiet
+     * deployments goes up and down, and their common reserve is there to absorb that.
+     */
+    private static final double TOLERATED_OVERBOOKING = 0.25;
+
+    private final ReplicaId id;
+    private String version;
+    private final Host host;
+    private final long number;
+    private long knownSinceMicros;
+    private boolean isQueued;
+    private Neighbours neighbours = Neighbours.ORDINARY;
+    private ReplicaLife life;
+    private ResourceAmounts held = ResourceAmounts.NONE;
+    private long shownInSequence;
+    private int requestsAtRisk;
+    /** Long ago if its host has never counted. */
+    private long countedMicros = Long.MIN_VALUE;
+
+    private long blockedMillis;
+    private String cycle = "";
+    private String onlyLocal = "";
+    private String flaw = "";
+    private boolean isReconfigurable;
+    private boolean isWarming;
+    private boolean hasGrown;
+    private boolean hasOutgrownHost;
+    private @Nullable ReplicaPlace place;
+
+    /** @param number grows with every replica: a higher one is newer */
+    public Replica(ReplicaId id, String version, Host host, long number, long knownSinceMicros, ReplicaLife life) {
+        this.id = id;
+        this.version = version;
+        this.host = host;
+        this.number = number;
+        this.knownSinceMicros = knownSinceMicros;
+        this.life = life;
+    }
+
+    public ReplicaId id() {
+        return id;
+    }
+
+    public String version() {
+        return version;
+    }
+
+    /** Notes what its host reports about its configuration, and returns whether that changed. */
+    public boolean setConfiguration(String reported, boolean canTakeAnother) {
+        boolean isNews = isReconfigurable != canTakeAnother;
+        if ((isReconfigurable || canTakeAnother) && !version.equals(reported)) {
+            version = reported;
+            isNews = true;
+        }
+        isReconfigurable = canTakeAnother;
+        return isNews;
+    }
+
+    public boolean isReconfigurable() {
+        return isReconfigurable;
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public long number() {
+        return number;
+    }
+
+    public long knownSinceMicros() {
+        return knownSinceMicros;
+    }
+
+    /** Whether its start waits for its turn, so that its host does not know it. */
+    public boolean isQueued() {
+        return isQueued;
+    }
+
+    public void queue() {
+        isQueued = true;
+    }
+
+    /** Its start begins now. */
+    public void release(long now) {
+        isQueued = false;
+        knownSinceMicros = now;
+    }
+
+    Neighbours neighbours() {
+        return neighbours;
+    }
+
+    public void setNeighbours(Neighbours group) {
+        neighbours = group;
+        host.recount();
+    }
+
+    public ReplicaLife life() {
+        return life;
+    }
+
+    /** The resources it uses of its host. */
+    public ResourceAmounts held() {
+        return held;
+    }
+
+    public void hold(ResourceAmounts amounts) {
+        held = amounts;
+        host.recount();
+    }
+
+    /** It reserves more processors than its host was chosen for. */
+    public void grow() {
+        hasGrown = true;
+    }
+
+    /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
+    public void checkFit(ResourceAmounts declared) {
+        if (hasGrown && isRunning()) {
+            hasOutgrownHost = overbooksHost(declared);
+            hasGrown = hasOutgrownHost;
+        }
+    }
+
+    /** Whether its host lacks the processors for it, beside the other replicas that stay there. */
+    private boolean overbooksHost(ResourceAmounts declared) {
+        double reserved = 0;
+        for (Replica each : host.replicas()) {
+            reserved += each == this || (each.isServing() && !each.mustMove()) ? Packing.cpu(each.held) : 0;
+        }
+        return reserved > Packing.cpu(host.resources()) + TOLERATED_OVERBOOKING * Packing.cpu(declared);
+    }
+
+    public boolean hasOutgrownHost() {
+        return hasOutgrownHost;
+    }
+
+    /** Whether it serves only until it is replaced on another host. */
+    public boolean mustMove() {
+        return hasOutgrownHost || host.isVacated();
+    }
+
+    public boolean isStarting() {
+        return life instanceof Starting;
+    }
+
+    public boolean isRunning() {
+        return life instanceof Running;
+    }
+
+    /** Whether it runs, but is still slow. */
+    public boolean isWarming() {
+        return isWarming && isRunning();
+    }
+
+    /** Returns whether that is a change. */
+    public boolean setWarming(boolean reported) {
+        boolean isNews = isWarming != reported;
+        isWarming = reported;
+        return isNews;
+    }
+
+    public boolean isDraining() {
+        return life instanceof Draining;
+    }
+
+    /** Counts towards the target. */
+    public boolean isServing() {
+        return isStarting() || isRunning();
+    }
+
+    /** To be called by its deployment only, which tracks the replicas that can be routed to. */
+    public void moveTo(ReplicaLife next) {
+        life = next;
+        host.recount();
+    }
+
+    /** Sets its address, and returns whether that changed. */
+    public boolean shownIn(long sequence, @Nullable ReplicaPlace where) {
+        shownInSequence = sequence;
+        if (Objects.equals(where, place)) {
+            return false; // keeps an equal object, so that not every report adds one
+        }
+        place = where;
+        return true;
+    }
+
+    /** Notes the number of requests in progress, as counted by its host. */
+    public void counted(int requests, long now) {
+        requestsAtRisk = requests;
+        countedMicros = now;
+    }
+
+    /** Requests that a drain might lose, as last counted by its host; 0 if it never did. */
+    public int requestsAtRisk() {
+        return requestsAtRisk;
+    }
+
+    /** Whether a count since that time is still expected from its host. */
+    public boolean mayBeCountedSince(long micros) {
+        return countedMicros != Long.MIN_VALUE && countedMicros < micros && host.isReachable();
+    }
+
+    /**
+     * Sets why it should be replaced though it runs, as its host reports it; empty if it need not be. Returns whether
+     * that changed.
+     *
+     * <p>To be called by its deployment only.
+     */
+    public boolean setFlaw(String why) {
+        boolean isNews = !flaw.equals(why);
+        flaw = why;
+        return isNews;
+    }
+
+    /** Why it should be replaced though it runs, or ran; empty if it need not be. */
+    public String flaw() {
+        return flaw;
+    }
+
+    public void setBlockedMillis(long perRequest) {
+        blockedMillis = perRequest;
+    }
+
+    /** How long each request blocks its thread while others wait; 0 if it is not limited by that. */
+    public long blockedMillis() {
+        return blockedMillis;
+    }
+
+    public void setOnlyLocal(String finding) {
+        onlyLocal = finding;
+    }
+
+    /** Why a call from its own process would fail or differ from another one; empty if none is known. */
+    public String onlyLocal() {
+        return onlyLocal;
+    }
+
+    public void setCycle(String deployments) {
+        cycle = deployments;
+    }
+
+    /** Deployments whose calls to each other have needed its spare slots; empty for none. */
+    public String cycle() {
+        return cycle;
+    }
+
+    /** Address of its actor; null before its host has reported it. */
+    public @Nullable ReplicaPlace place() {
+        return place;
+    }
+
+    public boolean wasShownIn(long sequence) {
+        return shownInSequence == sequence;
+    }
+
+    @Override
+    public String toString() {
+        return id + "@" + host.id() + " " + life;
+    }
+
+    /**
+     * A start that takes long. It may load a large model, so it is never stopped, but others wait for it only for a limited
+     * time.
+     */
+    public enum LongStart {
+        /** The status names the replica. If the start before it failed, another replica is tried beside it. */
+        SLOW(45_000_000),
+
+        /** An update starts another replica beside it. That may need another node, so it waits until most models are loaded. */
+        STUCK(600_000_000);
+
+        private final long afterMicros;
+
+        LongStart(long afterMicros) {
+            this.afterMicros = afterMicros;
+        }
+
+        public boolean is(Replica replica, long now) {
+            return replica.isStarting() && now >= fromMicros(replica);
+        }
+
+        /** From when on the replica's start is one of these, if it has not ended. */
+        public long fromMicros(Replica replica) {
+            return replica.isQueued ? Micros.NEVER : Micros.after(replica.knownSinceMicros(), afterMicros);
+        }
+    }
+}

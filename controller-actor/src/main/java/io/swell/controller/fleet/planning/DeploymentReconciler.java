@@ -1,0 +1,360 @@
+package io.swell.controller.fleet.planning;
+
+import io.swell.controller.fleet.deployments.DeploymentState;
+import io.swell.controller.fleet.deployments.FleetTiming;
+import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.deployments.ReplicaTrial;
+import io.swell.controller.fleet.hosts.Host;
+import io.swell.controller.fleet.hosts.Hosts;
+import io.swell.controller.fleet.hosts.Micros;
+import io.swell.controller.fleet.hosts.Neighbours;
+import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.controller.fleet.hosts.ReplicaLife;
+import io.swell.controller.fleet.hosts.ReplicaLife.Draining;
+import io.swell.controller.fleet.hosts.ReplicaLife.Running;
+import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
+import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
+import io.swell.controller.fleet.planning.StartLimit.Situation;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts and stops replicas until each deployment has its target number. There are three steps: {@link #endUnwanted} stops overdue
+ * replicas, and starting ones on hosts that leave and of older versions; {@link #startMissing} starts missing ones of all deployments
+ * together; {@link #drainAndTry} drains those on hosts that leave and of older versions, as far as others serve, and surplus ones, and
+ * starts those of a version on trial. Until all hosts have reported, only replicas that have ended are removed: others may run unseen.
+ * It changes states and sends nothing; {@link OrderBook} derives the orders.
+ */
+public final class DeploymentReconciler {
+
+    /** A deployment that lacks replicas, while they are being started. */
+    private static final class Lacking {
+
+        final DeploymentState deployment;
+        final Census census;
+        final Placement placement;
+        /** How many may start now. */
+        final int allowed;
+
+        final int position;
+        int started;
+
+        Lacking(DeploymentState deployment, Census census, Placement placement, int allowed, int position) {
+            this.deployment = deployment;
+            this.census = census;
+            this.placement = placement;
+            this.allowed = allowed;
+            this.position = position;
+        }
+
+        double shareOfTarget() {
+            return (double) (census.serving() + started) / census.target();
+        }
+
+        Neighbours neighbours() {
+            return deployment.neighbours(deployment.template());
+        }
+
+        int missing() {
+            return RollingUpdate.missing(census) - started;
+        }
+    }
+
+    private final Hosts hosts;
+    private final HostChoice choice;
+    private final StartLines lines;
+    private final FleetTiming timing;
+    private final Supplier<String> suffixes;
+    private final Set<DeploymentId> workers = new HashSet<>();
+    /** For the present turn, hosts with room for the replacements of replicas on a closed host. */
+    private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
+
+    private long replicasNumbered;
+    private boolean startsOneFirst;
+
+    public DeploymentReconciler(Hosts hosts, StartLines lines, FleetTiming timing, Supplier<String> suffixes) {
+        this.hosts = hosts;
+        this.choice = new HostChoice(hosts);
+        this.lines = lines;
+        this.timing = timing;
+        this.suffixes = suffixes;
+    }
+
+    public void setStartOneFirst(boolean isOn) {
+        startsOneFirst = isOn;
+    }
+
+    public void setWorkers(DeploymentId deployment, boolean areWorkers) {
+        if (areWorkers) {
+            workers.add(deployment);
+        } else {
+            workers.remove(deployment);
+        }
+    }
+
+    public boolean hasWorkers(DeploymentId deployment) {
+        return workers.contains(deployment);
+    }
+
+    public void addDestinations(DeploymentId deployment, List<ProcessId> more) {
+        destinations.computeIfAbsent(deployment, first -> new ArrayDeque<>()).addAll(more);
+    }
+
+    private @Nullable ProcessId nextDestination(DeploymentState deployment) {
+        Queue<ProcessId> left = destinations.get(deployment.id());
+        return left == null ? null : left.poll();
+    }
+
+    public void endUnwanted(DeploymentState deployment, long now) {
+        deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
+        endOverdue(deployment, now);
+        deployment.reconfiguration().observe(deployment, now);
+        if (!hosts.wasComplete()) {
+            return;
+        }
+        if (!deployment.isDeployed()) {
+            deployment.setMisfit("");
+            retire(deployment, deployment.replicas(Replica::isServing), DrainReason.DEPLOYMENT_REMOVED, now);
+            return;
+        }
+        deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
+        if (deployment.hasTarget()) {
+            deployment.checkFit();
+            retire(
+                    deployment,
+                    deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
+                    DrainReason.NODE_LEAVES,
+                    now);
+            deployment
+                    .hang()
+                    .observe(
+                            deployment.replicas(Replica::isRunning),
+                            deployment.count(Replica::isServing),
+                            timing.stableMicros(),
+                            now);
+            retire(
+                    deployment,
+                    deployment.replicas(r -> r.isStarting() && deployment.isOutdated(r)),
+                    DrainReason.OUTDATED,
+                    now);
+        }
+    }
+
+    /**
+     * Starts missing replicas while there is room, each time one of the deployment that has the smallest share of its
+     * target. So each gets its first replica before any gets its second, in whatever order they come. Of equal ones, a
+     * deployment that has removed replicas to make room comes first: an update must not give its only replica's room to another.
+     * Suspects come after all others.
+     */
+    public void startMissing(Collection<DeploymentState> deployments, long now) {
+        PriorityQueue<Lacking> queue = new PriorityQueue<>(
+                Comparator.comparing((Lacking lacking) -> lacking.neighbours().areSuspects())
+                        .thenComparingDouble(Lacking::shareOfTarget)
+                        .thenComparing(lacking -> lacking.deployment.roomOwed() == 0)
+                        .thenComparing(lacking -> !lacking.neighbours().isDedicated())
+                        .thenComparingInt(lacking -> lacking.position));
+        for (DeploymentState deployment : deployments) {
+            if (isPlaced(deployment)) {
+                Situation situation = situation(deployment, deployment.template(), now);
+                Census census = situation.census();
+                // After a lowered target, fewer of the removed replicas need a replacement.
+                deployment.oweRoom(Math.min(deployment.roomOwed(), census.target() - census.serving()));
+                int allowed = StartLimit.tightest(situation).starts();
+                if (allowed > 0) {
+                    queue.add(new Lacking(
+                            deployment,
+                            census,
+                            choice.placement(deployment, deployment.template(), now),
+                            allowed,
+                            queue.size()));
+                } else {
+                    deployment.setPending(0, "");
+                }
+            }
+        }
+        Map<HostChoice.Size, String> full = new HashMap<>();
+        while (!queue.isEmpty()) {
+            Lacking next = queue.remove();
+            DeploymentState deployment = next.deployment;
+            ReplicaTemplate template = deployment.template();
+            boolean isFull = full.containsKey(HostChoice.Size.of(deployment))
+                    && next.neighbours().equals(Neighbours.ORDINARY);
+            Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(nextDestination(deployment)))
+                    .or(() -> choice.lastResort(deployment, template, now));
+            if (host.isEmpty()) {
+                deployment.setPending(next.missing(), choice.shortage(deployment, next.placement, full));
+                continue;
+            }
+            deployment.add(newReplica(deployment, template, host.get(), now));
+            deployment.oweRoom(deployment.roomOwed() - 1);
+            next.started++;
+            if (next.started < next.allowed) {
+                queue.add(next);
+            } else {
+                deployment.setPending(0, "");
+            }
+        }
+    }
+
+    private Situation situation(DeploymentState deployment, ReplicaTemplate template, long now) {
+        return new Situation(deployment, template.version(), Census.of(deployment, now), startsOneFirst, now);
+    }
+
+    public void drainAndTry(DeploymentState deployment, long now) {
+        destinations.remove(deployment.id());
+        if (isPlaced(deployment)) {
+            drainUnneeded(deployment, now);
+            deployment.trial().ifPresent(trial -> meetTrial(deployment, trial, now));
+        }
+    }
+
+    private boolean isPlaced(DeploymentState deployment) {
+        return hosts.wasComplete() && deployment.isDeployed() && deployment.hasTarget();
+    }
+
+    private void drainUnneeded(DeploymentState deployment, long now) {
+        if (RollingUpdate.choosesAmongRunning(deployment, Census.of(deployment, now), hosts)
+                && !deployment.knowsHowBusy(now, timing.orderTimeoutMicros())) {
+            return;
+        }
+        deployment.inquiry().end();
+        retire(
+                deployment,
+                RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
+                DrainReason.MOVED,
+                now);
+        retire(deployment, RollingUpdate.redundant(deployment, Census.of(deployment, now)), DrainReason.OUTDATED, now);
+        List<List<Replica>> sacrifices = RollingUpdate.makeRoom(deployment, hosts);
+        if (!sacrifices.isEmpty()) {
+            deployment.oweRoom(deployment.roomOwed() + sacrifices.size());
+            sacrifices.forEach(onOneHost -> retire(deployment, onOneHost, DrainReason.FREES_CAPACITY, now));
+        }
+        List<Replica> tooMany = RollingUpdate.surplus(deployment, Census.of(deployment, now));
+        retire(deployment, tooMany, DrainReason.SURPLUS, now);
+    }
+
+    /** A configuration on trial that failed once is not started again; the trial ends. */
+    private void meetTrial(DeploymentState deployment, ReplicaTrial trial, long now) {
+        ReplicaTemplate tried = trial.template();
+        List<Replica> serving = deployment.replicas(replica -> deployment.isTried(replica)
+                && replica.isServing()
+                && !replica.host().isVacated());
+        retire(
+                deployment,
+                deployment.replicas(replica -> deployment.isTried(replica)
+                        && replica.isServing()
+                        && (replica.host().isVacated() || serving.indexOf(replica) >= trial.replicas())),
+                DrainReason.SURPLUS_CANARY,
+                now);
+        trial.setShortage("");
+        Placement placement = choice.placement(deployment, tried, now);
+        int starts = Math.min(
+                trial.replicas() - serving.size(), StartLimit.startsOfCanary(situation(deployment, tried, now)));
+        for (int i = 0; i < starts && trial.trouble().isEmpty(); i++) {
+            Optional<Host> host = placement.choose().or(() -> choice.lastResort(deployment, tried, now));
+            if (host.isEmpty()) {
+                trial.setShortage(placement.shortage());
+                return;
+            }
+            deployment.add(newReplica(deployment, tried, host.get(), now));
+        }
+    }
+
+    /**
+     * Starts one more replica on a host that stays anyway and has at least two fewer than another, and returns whether it did. Pools pack
+     * their replicas, so one is moved there only if all are on one host.
+     */
+    public boolean move(DeploymentState deployment, long now) {
+        Map<Host, Integer> byHost = new HashMap<>();
+        deployment.replicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        int most = byHost.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+        if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
+            return false;
+        }
+        Optional<Host> host = choice.placement(deployment, deployment.template(), now)
+                .choose()
+                .filter(chosen -> (!chosen.isRemovable() || (chosen.isKept() && byHost.size() == 1))
+                        && byHost.getOrDefault(chosen, 0) + 2 <= most);
+        host.ifPresent(chosen -> deployment.addMover(newReplica(deployment, deployment.template(), chosen, now)));
+        return host.isPresent();
+    }
+
+    /** The deadline for a replica of that version that drains from now on. */
+    long drainDeadline(DeploymentState deployment, String version, long now) {
+        long grace = Micros.of(deployment.templateOf(version).gracefulShutdownTimeout());
+        return Micros.after(Micros.after(now, grace), timing.orderTimeoutMicros());
+    }
+
+    long nextNumber() {
+        return replicasNumbered++;
+    }
+
+    private void endOverdue(DeploymentState deployment, long now) {
+        for (Replica replica : deployment.replicas()) {
+            if (replica.life() instanceof Draining draining && draining.deadlineMicros() <= now) {
+                deployment.move(replica, afterDeadline(replica, draining, now));
+            } else if (replica.life() instanceof Stopped stopped
+                    && stopped.isOver(now)
+                    && replica.host().isReachable()) {
+                deployment.forget(replica);
+            }
+        }
+    }
+
+    private ReplicaLife afterDeadline(Replica replica, Draining draining, long now) {
+        if (workers.contains(replica.id().deployment())) {
+            return new Draining(draining.orderDueMicros(), Micros.NEVER, draining.reason());
+        }
+        // Its callers may still wait, or an earlier controller has let it drain without a deadline.
+        return replica.host().node().drainsWithoutDeadline()
+                ? new Draining(
+                        draining.orderDueMicros(), Micros.after(now, timing.orderTimeoutMicros()), draining.reason())
+                : draining.toStopped(now, "did not finish in time");
+    }
+
+    private Replica newReplica(DeploymentState deployment, ReplicaTemplate template, Host host, long now) {
+        ReplicaId id = new ReplicaId(deployment.id(), suffixes.get());
+        Replica replica = new Replica(id, template.version(), host, nextNumber(), now, new Starting(now));
+        lines.add(replica, deployment);
+        return replica;
+    }
+
+    /** Drains what runs, stops what starts. */
+    private void retire(DeploymentState deployment, List<Replica> victims, DrainReason why, long now) {
+        for (Replica replica : victims) {
+            String reason = replica.flaw().isEmpty() ? why.words(deployment) : "replaced: " + replica.flaw();
+            if (replica.life() instanceof Running running) {
+                // A node that is to be retired is open again after a fail-over, until the planner has closed it.
+                boolean movesByChoice = replica.host().phase() == Phase.CLOSED
+                        || (replica.host().phase() == Phase.OPEN
+                                && replica.host().isRetiring())
+                        || (replica.hasOutgrownHost() && replica.host().isRemovable());
+                boolean hasTime = movesByChoice && replica.flaw().isEmpty();
+                long deadline = hasTime ? Micros.NEVER : drainDeadline(deployment, replica.version(), now);
+                deployment.move(replica, running.toDraining(now, deadline, reason));
+            } else if (replica.isQueued()) {
+                deployment.forget(replica);
+            } else if (replica.isStarting() && workers.contains(deployment.id())) {
+                // It may have started and taken jobs since its host's last report.
+                deployment.move(replica, new Draining(now, Micros.NEVER, reason));
+            } else if (replica.life() instanceof Starting starting) {
+                deployment.move(replica, starting.toStopped(now, reason));
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.swell.controller.fleet.planning;
+
+import io.swell.controller.fleet.deployments.DeploymentState;
+
+/** Why a replica that starts or runs must go. */
+enum DrainReason {
+    DEPLOYMENT_REMOVED,
+    /** It has not started yet, and its node leaves or is closed. */
+    NODE_LEAVES,
+    MOVED,
+    /** It has an older version, or a flaw. */
+    OUTDATED,
+    /** It is outdated, and its replacement needs its room. */
+    FREES_CAPACITY,
+    SURPLUS,
+    SURPLUS_CANARY;
+
+    String words(DeploymentState deployment) {
+        return switch (this) {
+            case DEPLOYMENT_REMOVED -> "its deployment was removed";
+            case NODE_LEAVES -> "its node leaves";
+            case MOVED -> "it was replaced on another node";
+            case OUTDATED -> "replaced by version " + deployment.template().version();
+            case FREES_CAPACITY -> "frees capacity: " + OUTDATED.words(deployment);
+            case SURPLUS -> "the target is " + deployment.target();
+            case SURPLUS_CANARY -> "it is tried with fewer replicas";
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.swell.controller.fleet.planning;
+
+import io.swell.controller.fleet.hosts.Host;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.shared.id.ProcessId;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Chooses which replicas a downscale removes. Which replicas go first when there are too many: those still starting (no request uses
+ * them), then those on hosts that cannot be reached, then those that hang, then those on nodes that are to be retired, then those of
+ * the most crowded zone, then those with the fewest requests that a drain might lose, then those that warm up, then those on the emptiest node of a pool (so
+ * that it can go), then those on the most crowded host (what is left stays spread), then the newest.
+ */
+final class VictimOrder {
+
+    private static final Comparator<Replica> NEWEST_FIRST =
+            Comparator.comparingLong(Replica::number).reversed();
+
+    private VictimOrder() {}
+
+    /**
+     * Ranks replicas of one deployment. Taking one from the most crowded host again and again is the same as sorting by
+     * level: the replica of a host that goes first has as its level how many the host has, the next one less.
+     */
+    static List<Replica> rank(Collection<Replica> replicas) {
+        List<Replica> firstToGoOnItsHost = replicas.stream()
+                .sorted(Comparator.comparing(Replica::isRunning)
+                        .thenComparing(VictimOrder::works)
+                        .thenComparingInt(Replica::requestsAtRisk)
+                        .thenComparing(NEWEST_FIRST))
+                .toList();
+        Map<ProcessId, Integer> left = new HashMap<>();
+        replicas.forEach(replica -> left.merge(replica.host().id(), 1, Integer::sum));
+        Map<Replica, Integer> levels = new HashMap<>();
+        for (Replica replica : firstToGoOnItsHost) {
+            levels.put(replica, left.merge(replica.host().id(), -1, Integer::sum));
+        }
+        Map<Host, Double> fills = new HashMap<>();
+        Comparator<Host> emptiestFirst = Comparator.comparing((Host host) -> !mayGo(host))
+                .thenComparing((one, other) -> mayGo(one) ? compareFills(one, other, fills) : 0);
+        return spreadOverZones(replicas.stream()
+                .sorted(Comparator.comparing(Replica::isRunning)
+                        .thenComparing(replica -> replica.host().isReachable())
+                        .thenComparing(VictimOrder::works)
+                        .thenComparingInt(Replica::requestsAtRisk)
+                        .thenComparing(replica -> !replica.isWarming())
+                        .thenComparing(Replica::host, emptiestFirst)
+                        .thenComparing(
+                                Comparator.<Replica>comparingInt(levels::get).reversed())
+                        .thenComparing(NEWEST_FIRST))
+                .toList());
+    }
+
+    /** By levels, as for hosts. Within one zone the order stays. */
+    private static List<Replica> spreadOverZones(List<Replica> ranked) {
+        Map<String, Integer> left = new HashMap<>();
+        ranked.forEach(replica -> left.merge(replica.host().node().zone(), 1, Integer::sum));
+        Map<Replica, Integer> levels = new HashMap<>();
+        ranked.forEach(
+                replica -> levels.put(replica, left.merge(replica.host().node().zone(), -1, Integer::sum)));
+        return ranked.stream()
+                .sorted(Comparator.comparing(Replica::isRunning)
+                        .thenComparing(replica -> replica.host().isReachable())
+                        .thenComparing(VictimOrder::works)
+                        .thenComparing(replica -> !replica.host().isRetiring())
+                        .thenComparing(
+                                Comparator.<Replica>comparingInt(levels::get).reversed()))
+                .toList();
+    }
+
+    private static boolean mayGo(Host host) {
+        return host.isRemovable() && !host.isKept();
+    }
+
+    /** Of equally full nodes, all deployments empty the same one. */
+    private static int compareFills(Host one, Host other, Map<Host, Double> fills) {
+        int byFill = Double.compare(fills.computeIfAbsent(one, Host::fill), fills.computeIfAbsent(other, Host::fill));
+        return byFill != 0 ? byFill : other.id().compareTo(one.id());
+    }
+
+    private static boolean works(Replica replica) {
+        return replica.flaw().isEmpty();
+    }
+}
