@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -14,6 +15,10 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.planning.Removals;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.PurePackages;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +30,7 @@ class ArchitectureTest {
             .that(DescribedPredicate.not(
                     JavaClass.Predicates.resideInAnyPackage("io.swell.testsupport..", "io.swell.node.cli")));
 
+    private static final String FLEET = "io.swell.controller.fleet";
     private static final String PUSHER = "io.swell.handle.reports.MetricsPusherActor";
 
     @ParameterizedTest(name = "{0}")
@@ -123,6 +129,34 @@ class ArchitectureTest {
         doesNotDependOn(nodes + ".machines", nodes + ".planning", nodes + ".accounting", nodes);
         doesNotDependOn(nodes + ".planning", nodes + ".accounting", nodes);
         doesNotDependOn(nodes + ".accounting", nodes);
+    }
+
+    @Test
+    void eachPackageOfTheFleetUsesOnlyThoseBeforeIt() {
+        doesNotDependOn(FLEET + ".hosts", FLEET + ".deployments", FLEET + ".planning", FLEET);
+        doesNotDependOn(FLEET + ".deployments", FLEET + ".planning", FLEET);
+        doesNotDependOn(FLEET + ".planning", FLEET);
+    }
+
+    /** A nested class counts as part of its outer class. */
+    @Test
+    void noMoreThanThreeClassesOfTheFleetDependOnEachOtherInACircle() {
+        Map<String, Set<String>> reaches = new HashMap<>();
+        for (JavaClass type : ALL.that(JavaClass.Predicates.resideInAPackage(FLEET + ".."))) {
+            Set<String> used = reaches.computeIfAbsent(outerName(type), first -> new HashSet<>());
+            type.getDirectDependenciesFromSelf().forEach(each -> used.add(outerName(each.getTargetClass())));
+        }
+        reaches.forEach((via, beyond) -> reaches.values().stream()
+                .filter(used -> used != beyond && used.contains(via))
+                .forEach(used -> used.addAll(beyond)));
+
+        assertThat(reaches).isNotEmpty().allSatisfy((name, used) -> assertThat(used)
+                .filteredOn(other -> reaches.getOrDefault(other, Set.of()).contains(name))
+                .hasSizeLessThanOrEqualTo(3));
+    }
+
+    private static String outerName(JavaClass type) {
+        return type.getBaseComponentType().getName().replaceFirst("\\$.*", "");
     }
 
     @Test
