@@ -175,11 +175,11 @@ class ShrinkingPoolsTest {
                 .run(120)
                 .scale("small", 2)
                 .run(5);
-        cluster.fleet.hostUnreachable(cluster.hosts().stream()
+        SimulatedHost busy = cluster.hosts().stream()
                 .filter(host -> !host.replicas.isEmpty())
                 .findFirst()
-                .orElseThrow()
-                .process);
+                .orElseThrow();
+        busy.isSilent = true;
 
         assertThat(cluster.run(120).platform().machines).hasSize(2);
     }

@@ -222,13 +222,8 @@ public final class Room implements NodeFilter.Node<Room.Need> {
 
     /** How many such replicas fit, with a fraction, whatever their version. */
     public double roomFor(Shape shape) {
-        return roomFor(new Need(shape, "", false));
-    }
-
-    /** 0 if a filter objects. Most nodes of a large plan are full, so that is asked first. */
-    private double roomFor(Need need) {
-        double room = capacityFor(need.shape());
-        return room >= 1 && NodeFilter.first(need, this).isEmpty() ? room : 0;
+        double room = capacityFor(shape);
+        return room >= 1 && NodeFilter.first(new Need(shape, "", false), this).isEmpty() ? room : 0;
     }
 
     /** The {@link Layout} offers only nodes that are open, or that it would open. */
@@ -329,10 +324,12 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         Room best = null;
         HostRank bestRank = null;
         for (Room room : rooms) {
-            double fitting = room.roomFor(need);
+            double fitting = room.capacityFor(need.shape());
             if (fitting >= 1 && isAllowed.test(room)) {
                 HostRank rank = room.rank(need.shape(), others, fitting);
-                if (bestRank == null || rank.compareTo(bestRank) < 0) {
+                // The other filters come last, since few of many nodes get this far.
+                if ((bestRank == null || rank.compareTo(bestRank) < 0)
+                        && NodeFilter.first(need, room).isEmpty()) {
                     best = room;
                     bestRank = rank;
                 }
