@@ -19,7 +19,7 @@ import java.util.TreeSet;
  *
  * @param target present target; the observed replicas until one has been set
  * @param starting replicas that were ordered and do not run yet
- * @param running replicas that are ready and do not drain, including those on unreachable hosts
+ * @param running replicas that are ready and do not drain, including those on hosts that have only just become unreachable
  * @param draining replicas that drain
  * @param pending replicas that fit on no host
  * @param hosts where its replicas are, in order
@@ -77,7 +77,7 @@ public record FleetView(
 
     private static List<ProcessId> hosts(DeploymentState deployment) {
         Set<ProcessId> hosts = new TreeSet<>();
-        deployment.replicas().forEach(replica -> hosts.add(replica.host().id()));
+        deployment.allReplicas().forEach(replica -> hosts.add(replica.host().id()));
         return List.copyOf(hosts);
     }
 
@@ -91,6 +91,7 @@ public record FleetView(
                 replacing(deployment),
                 starting(deployment, now),
                 leaving(deployment),
+                absent(deployment),
                 arrival.isPresent() ? awaiting(deployment.pending(), arrival.getAsLong()) : pending(deployment),
                 forgone(deployment));
     }
@@ -193,6 +194,13 @@ public record FleetView(
         return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost()) == 0
                 ? ""
                 : "its load has outgrown the CPU that it shares; the replica serves until it is replaced";
+    }
+
+    private static String absent(DeploymentState deployment) {
+        long absent = deployment.allReplicas().stream()
+                .filter(replica -> replica.isServing() && replica.host().isAbsent())
+                .count();
+        return absent == 0 ? "" : "%d on unreachable nodes, not counted".formatted(absent);
     }
 
     /** In steps of 5 s, since callers are sent each change of the text. */

@@ -12,6 +12,7 @@ import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.ReplicaTrial;
 import io.swell.controller.fleet.deployments.Reservation;
 import io.swell.controller.fleet.deployments.StartBackoff;
+import io.swell.controller.fleet.hosts.Absences;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.Reception;
@@ -33,6 +34,7 @@ import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -65,6 +67,10 @@ public final class ReplicaFleet {
     private final Map<DeploymentId, DeploymentState> deployments = new HashMap<>();
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
+    private final Absences absences = new Absences();
+    /** Hosts that have become reachable since the last plan. */
+    private final List<Host> returned = new ArrayList<>();
+
     private final Quarantine quarantine = new Quarantine(deployments, attention);
     private final StartLines lines = new StartLines(this::state, attention);
     private final Hosts hosts;
@@ -342,6 +348,7 @@ public final class ReplicaFleet {
         if (hasJoined) {
             hosts.keepWaiting(latestMicros);
             host.setJoined(latestMicros);
+            absences.observe(host, latestMicros);
             quarantine.joined(host, hosts.members() == 1, latestMicros);
             retryOn(host);
         }
@@ -381,7 +388,7 @@ public final class ReplicaFleet {
         return hosts.unable(version);
     }
 
-    /** Its replicas still count, but no new ones are placed there, and orders to it wait. */
+    /** No new replicas are placed there, and orders to it wait. Its replicas count for 10 s more, and are then replaced. */
     public void hostUnreachable(ProcessId process) {
         reachabilityChanged(hosts.setReachable(process, false));
     }
@@ -396,6 +403,8 @@ public final class ReplicaFleet {
         Host host = hosts.remove(process);
         hostNews++;
         if (host != null) {
+            absences.forget(host);
+            returned.removeIf(host::equals);
             quarantine.gone(host, latestMicros);
             if (host.isKept()) {
                 spreading.hostsChanged(latestMicros); // its pool has reached its minimum
@@ -415,6 +424,10 @@ public final class ReplicaFleet {
     public List<ReplicaOperation> plan(long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
         settle();
+        absences.advance(latestMicros).forEach(this::replanReplicasOn);
+        returned.forEach(host -> host.replicas()
+                .forEach(replica -> reconciler.renewDeadline(state(replica.id().deployment()), replica, latestMicros)));
+        returned.clear();
         OrderBook orders = new OrderBook(timing.orderTimeoutMicros());
         do {
             Set<DeploymentState> changed = new LinkedHashSet<>();
@@ -477,6 +490,7 @@ public final class ReplicaFleet {
     /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
         long due = Math.min(spreading.dueMicros(), hosts.settledAtMicros());
+        due = Math.min(due, absences.dueMicros());
         due = Math.min(due, Math.min(lines.dueMicros(latestMicros), began ? quarantine.dueMicros() : Micros.NEVER));
         return attention.isEmpty() ? Math.min(attention.dueMicros(), due) : latestMicros;
     }
@@ -620,13 +634,21 @@ public final class ReplicaFleet {
 
     private void reachabilityChanged(@Nullable Host host) {
         if (host != null) {
+            absences.observe(host, latestMicros);
+            if (host.isReachable()) {
+                returned.add(host);
+            }
             host.repeatStops();
-            host.replicas().stream()
-                    .filter(Replica::isRunning)
-                    .forEach(replica -> attention.routingChanged(replica.id().deployment()));
-            touchAllOn(host);
+            replanReplicasOn(host);
             attention.touchUnplaced();
         }
+    }
+
+    private void replanReplicasOn(Host host) {
+        host.replicas().stream()
+                .filter(Replica::isRunning)
+                .forEach(replica -> attention.routingChanged(replica.id().deployment()));
+        touchAllOn(host);
     }
 
     private void touchAllOn(Host host) {

@@ -20,7 +20,8 @@ public record RoutableReplica(
 
     /** The running replicas of the version on trial, or else all others; in order of replica. */
     static List<RoutableReplica> of(DeploymentState deployment, boolean onTrial) {
-        return deployment.replicas(replica -> replica.isRunning() && deployment.isTried(replica) == onTrial).stream()
+        return deployment.allReplicas().stream()
+                .filter(replica -> replica.isRunning() && deployment.isTried(replica) == onTrial)
                 .map(replica -> new RoutableReplica(
                         replica.id(),
                         replica.host().id(),

@@ -25,7 +25,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The target of one deployment and the state of its replicas. */
+/**
+ * The target of one deployment and the state of its replicas. Those on {@link Host#isAbsent absent} hosts are only in {@link #allReplicas},
+ * so no rule counts them or drains them.
+ */
 public final class DeploymentState {
 
     /** Drain timeout of replicas whose template is not known any more; their host has its own. */
@@ -274,7 +277,7 @@ public final class DeploymentState {
 
     /** Replicas that drain keep what they hold. */
     private void holdAnew() {
-        for (Replica replica : replicas(Replica::isServing)) {
+        for (Replica replica : replicas.stream().filter(Replica::isServing).toList()) {
             ResourceAmounts amounts = reserved(templateOf(replica.version()));
             double growth = Packing.cpu(amounts) - Packing.cpu(replica.held());
             replica.hold(amounts);
@@ -418,7 +421,7 @@ public final class DeploymentState {
 
     /** Whether a replica beyond the target starts or warms up. */
     public boolean isMoving() {
-        return mover != null && (mover.isStarting() || mover.isWarming());
+        return mover != null && !mover.host().isAbsent() && (mover.isStarting() || mover.isWarming());
     }
 
     /** Whether the replica beyond the target serves. */
@@ -462,14 +465,14 @@ public final class DeploymentState {
         return replicas.isEmpty();
     }
 
-    public List<Replica> replicas() {
+    public List<Replica> allReplicas() {
         return new ArrayList<>(replicas);
     }
 
     public List<Replica> replicas(Predicate<Replica> which) {
         List<Replica> found = new ArrayList<>();
         for (Replica replica : replicas) {
-            if (which.test(replica)) {
+            if (!replica.host().isAbsent() && which.test(replica)) {
                 found.add(replica);
             }
         }
@@ -477,21 +480,13 @@ public final class DeploymentState {
     }
 
     public ReplicaCounts counts() {
-        int starting = 0;
-        int running = 0;
-        int draining = 0;
-        for (Replica replica : replicas) {
-            starting += replica.isStarting() ? 1 : 0;
-            running += replica.isRunning() ? 1 : 0;
-            draining += replica.isDraining() ? 1 : 0;
-        }
-        return new ReplicaCounts(starting, running, draining);
+        return new ReplicaCounts(count(Replica::isStarting), count(Replica::isRunning), count(Replica::isDraining));
     }
 
     public int count(Predicate<Replica> which) {
         int count = 0;
         for (Replica replica : replicas) {
-            count += which.test(replica) ? 1 : 0;
+            count += !replica.host().isAbsent() && which.test(replica) ? 1 : 0;
         }
         return count;
     }

@@ -53,7 +53,7 @@ public final class Reconfiguration {
         if (present == null) {
             return;
         }
-        boolean isThere = deployment.replicas().contains(present);
+        boolean isThere = deployment.allReplicas().contains(present);
         hasFailed |= isThere && deployment.isOlder(present) && (!present.isReconfigurable() || now >= limitMicros);
         hasFailed |= !isThere && present.isRunning(); // its node was lost, perhaps to this configuration
         if (!isThere || !awaits(present, deployment)) {

@@ -39,6 +39,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     private long joinedMicros;
     private boolean reachable;
+    private boolean absent;
     private long sequence = HostChanges.EVERYTHING;
     private @Nullable Map<String, Double> free;
     private @Nullable Set<Neighbours> groups;
@@ -85,6 +86,15 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     public boolean isReachable() {
         return reachable;
+    }
+
+    void setAbsent(boolean isAbsent) {
+        absent = isAbsent;
+    }
+
+    /** Whether it has been unreachable for so long that its replicas no longer count. They keep their state and their routes. */
+    public boolean isAbsent() {
+        return absent;
     }
 
     public boolean isLeaving() {

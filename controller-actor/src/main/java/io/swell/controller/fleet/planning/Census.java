@@ -29,10 +29,7 @@ public record Census(int target, int starting, int slow, int stuck, int running,
         int outdated = 0;
         int leaving = 0;
         boolean awaitsWarmth = awaitsWarmth(deployment);
-        for (Replica replica : deployment.replicas()) {
-            if (deployment.isTried(replica)) {
-                continue;
-            }
+        for (Replica replica : deployment.replicas(each -> !deployment.isTried(each))) {
             if (replica.mustMove()) {
                 leaving += replica.isRunning() ? 1 : 0;
             } else if (!deployment.isCurrent(replica)) {

@@ -281,7 +281,7 @@ public final class DeploymentReconciler {
      */
     public boolean move(DeploymentState deployment, long now) {
         Map<Host, Integer> byHost = new HashMap<>();
-        deployment.replicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        deployment.allReplicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
         int most = byHost.values().stream().mapToInt(Integer::intValue).max().orElse(0);
         if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
             return false;
@@ -300,17 +300,23 @@ public final class DeploymentReconciler {
         return Micros.after(Micros.after(now, grace), timing.orderTimeoutMicros());
     }
 
+    /** A replica whose host could not be reached may not have heard of its drain, so its time begins again. */
+    public void renewDeadline(DeploymentState deployment, Replica replica, long now) {
+        if (replica.life() instanceof Draining draining) {
+            long deadline = Math.max(draining.deadlineMicros(), drainDeadline(deployment, replica.version(), now));
+            deployment.move(replica, new Draining(draining.orderDueMicros(), deadline, draining.reason()));
+        }
+    }
+
     long nextNumber() {
         return replicasNumbered++;
     }
 
     private void endOverdue(DeploymentState deployment, long now) {
-        for (Replica replica : deployment.replicas()) {
+        for (Replica replica : deployment.replicas(each -> each.host().isReachable())) {
             if (replica.life() instanceof Draining draining && draining.deadlineMicros() <= now) {
                 deployment.move(replica, afterDeadline(replica, draining, now));
-            } else if (replica.life() instanceof Stopped stopped
-                    && stopped.isOver(now)
-                    && replica.host().isReachable()) {
+            } else if (replica.life() instanceof Stopped stopped && stopped.isOver(now)) {
                 deployment.forget(replica);
             }
         }

@@ -34,8 +34,9 @@ public final class OrderBook {
         if (now < deployment.backoff().notBeforeMicros()) {
             next = Math.min(next, deployment.backoff().notBeforeMicros());
         }
-        for (Replica replica : deployment.replicas(each -> !each.isQueued())) {
-            if (replica.life().orderDueMicros() <= now && replica.host().isReachable()) {
+        for (Replica replica :
+                deployment.replicas(each -> !each.isQueued() && each.host().isReachable())) {
+            if (replica.life().orderDueMicros() <= now) {
                 order(deployment, replica);
                 deployment.move(replica, replica.life().orderSent(Micros.after(now, orderTimeoutMicros)));
             }
@@ -65,7 +66,7 @@ public final class OrderBook {
     }
 
     private static long nextPlanAt(Replica replica) {
-        long order = replica.host().isReachable() ? replica.life().orderDueMicros() : Micros.NEVER;
+        long order = replica.life().orderDueMicros();
         return replica.life() instanceof Draining draining ? Math.min(order, draining.deadlineMicros()) : order;
     }
 }

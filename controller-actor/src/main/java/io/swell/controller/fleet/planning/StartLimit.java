@@ -119,11 +119,12 @@ public enum StartLimit {
     private static int startsOfSuspect(DeploymentState deployment, String version) {
         return switch (deployment.trackRecord().restraint(version).starts()) {
             case NONE -> 0;
-            case FIRST -> deployment.count(replica -> isWorking(replica, version)) == 0 ? 1 : 0;
+            case FIRST -> deployment.allReplicas().stream().anyMatch(replica -> isWorking(replica, version)) ? 0 : 1;
             case ALL -> ANY;
         };
     }
 
+    /** Also on an absent host, which it may just have crashed. */
     private static boolean isWorking(Replica replica, String version) {
         return replica.isServing()
                 && !replica.mustMove()
@@ -138,10 +139,13 @@ public enum StartLimit {
                 || deployment.isFailing()) {
             return ANY;
         }
-        // Also a start that is being stopped, since its System.exit may be why its host leaves.
-        int tries = deployment.count(replica -> replica.version().equals(situation.version())
-                && situation.now() < LongStart.STUCK.fromMicros(replica)
-                && (replica.isServing() || replica.host().isLeaving()));
-        return tries > 0 ? 0 : 1;
+        // Also a start that is being stopped, since its System.exit may be why its host leaves. And one on an absent
+        // host: only the removal of that host makes the version a suspect, and until then it must not crash a second
+        // node.
+        boolean isTried = deployment.allReplicas().stream()
+                .anyMatch(replica -> replica.version().equals(situation.version())
+                        && situation.now() < LongStart.STUCK.fromMicros(replica)
+                        && (replica.isServing() || replica.host().isLeaving()));
+        return isTried ? 0 : 1;
     }
 }
