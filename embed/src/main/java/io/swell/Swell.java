@@ -23,6 +23,7 @@ import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.CurrentReplica;
+import io.swell.server.ServerLoad;
 import io.swell.service.ServiceDescription;
 import io.swell.service.client.KnownServices;
 import io.swell.service.client.ServiceClient;
@@ -283,6 +284,21 @@ public final class Swell implements Extension, AutoCloseable {
                         new DeploymentId(deployment),
                         target,
                         () -> Backlog.of(backlog.call().longValue()));
+    }
+
+    /**
+     * Counts the requests of the program's own web or gRPC server as the load of a deployment, and drains that server before a pool
+     * removes this node. Each call with the same name returns the same object.
+     *
+     * @throws IllegalArgumentException unless the deployment is declared with {@code server = true}
+     */
+    public ServerLoad server(String deployment) {
+        return parts.server(Optional.of(new DeploymentId(deployment)));
+    }
+
+    /** The same for a server whose requests are no load, so that it is only drained. */
+    public ServerLoad server() {
+        return parts.server(Optional.empty());
     }
 
     /** The state of all deployments and processes; fails if the controller does not send all of it in time. */

@@ -243,6 +243,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(PushMetrics.class, this::onPushMetrics)
                 .onMessage(HostReport.class, this::onHostReport)
                 .onMessage(ControllerCommand.OfferBacklog.class, this::onOfferBacklog)
+                .onMessage(ControllerCommand.ServerUse.class, this::onServerUse)
                 .onMessage(HostMetrics.class, this::onHostMetrics)
                 .onMessage(NodeOrders.Answered.class, this::onProviderAnswered)
                 .onMessage(Turns.Settle.class, this::onSettle)
@@ -362,6 +363,11 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         return settleSoon();
     }
 
+    private Behavior<ControllerCommand> onServerUse(ControllerCommand.ServerUse use) {
+        state.autoscaler().observeServer(use, nowMicros());
+        return this;
+    }
+
     private Behavior<ControllerCommand> onProviderAnswered(NodeOrders.Answered answered) {
         nodes.take(answered, nowMicros());
         return settleSoon();
@@ -381,7 +387,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private Behavior<ControllerCommand> onOrder(OperatorOrder order, ActorRef<OrderAnswer> replyTo) {
         long nowMicros = nowMicros();
         settle(nowMicros); // carries out earlier messages first
-        Optional<OrderAnswer> refusal = deployer.refusal(order.deployment());
+        Optional<OrderAnswer> refusal = deployer.refusal(order);
         if (refusal.isEmpty()) {
             deployer.order(order, nowMicros);
             settle(nowMicros);

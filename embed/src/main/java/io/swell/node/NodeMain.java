@@ -15,6 +15,7 @@ import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigurationFile;
+import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.recording.RecordingWriter;
@@ -51,12 +52,12 @@ public final class NodeMain {
                 ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
-        ClusterSettings cluster =
-                ClusterSettings.fromConfig(configured.withFallback(defaults).resolve());
+        Config resolved = configured.withFallback(defaults).resolve();
+        ClusterSettings cluster = ClusterSettings.fromConfig(resolved);
         return configured
                 .withFallback(RemovalTimes.of(cluster.size()))
-                .withFallback(
-                        LeavingTime.derived(configured.withFallback(defaults).resolve()))
+                .withFallback(LeavingTime.derived(resolved))
+                .withFallback(ServerDeployments.nodeDefaults(resolved))
                 .withFallback(defaults)
                 .resolve();
     }

@@ -33,6 +33,7 @@ import io.swell.node.providers.ProcessPools;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
+import io.swell.node.servers.Servers;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
@@ -41,6 +42,7 @@ import io.swell.replica.host.ReplicaHostActor;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.replica.running.KeyLookups;
+import io.swell.server.ServerLoad;
 import io.swell.service.client.KnownServices;
 import io.swell.service.outside.OutsideCalls;
 import io.swell.service.running.ServiceHandlers;
@@ -112,6 +114,8 @@ public final class ProcessParts implements HandleRegistry {
     private final AtomicLong lastHandle = new AtomicLong();
     private volatile Optional<HttpEndpoint> http = Optional.empty();
     private final TransitCalls transit;
+    private final Servers servers;
+    private final Servers.Links serverLinks;
     private final Optional<ActorRef<HandOverActor.Command>> handOver;
     private final Duration leavingLimit;
     private final Duration jobLimit;
@@ -189,6 +193,7 @@ public final class ProcessParts implements HandleRegistry {
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
+        this.servers = new Servers(system, settings, handlers);
         ProcessPools.connect(system, handlers.registered());
         this.controller = ControllerSingleton.init(system, settings);
         AtomicReference<@Nullable ActorRef<PusherCommand>> laterPusher = new AtomicReference<>();
@@ -241,6 +246,7 @@ public final class ProcessParts implements HandleRegistry {
                 : Optional.empty();
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
+        this.serverLinks = new Servers.Links(process, controller, pusher, directory, this);
         QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
@@ -269,6 +275,11 @@ public final class ProcessParts implements HandleRegistry {
 
     public Optional<HttpEndpoint> http() {
         return http;
+    }
+
+    /** @param deployment empty for a server that is only drained */
+    public ServerLoad server(Optional<DeploymentId> deployment) {
+        return deployment.map(id -> servers.of(id, serverLinks)).orElseGet(servers::withoutDeployment);
     }
 
     public HandlerFactories handlers() {

@@ -12,6 +12,7 @@ import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import java.io.PrintStream;
@@ -42,7 +43,13 @@ final class CheckedFiles {
 
     /** The same for commands that only decide or simulate: they run no handler, and so need none. */
     static List<DeploymentConfig> deploymentsWithoutHandlers(Path file, PrintStream err) {
-        return deployments(file, CheckedFiles::policyProblems, err);
+        List<DeploymentConfig> deployments = deployments(file, CheckedFiles::policyProblems, err);
+        deployments.stream()
+                .filter(each -> each.isServer() && each.measuresSlots())
+                .forEach(server -> err.println("note: " + server.id()
+                        + " is a server, whose nodes measure their own capacity; set max-ongoing-requests to the number that"
+                        + " `swell status` shows, and resources.cpu to a node's"));
+        return deployments;
     }
 
     private static List<DeploymentConfig> deployments(
@@ -151,7 +158,7 @@ final class CheckedFiles {
     private static void noteShortage(DeploymentConfig deployment, Map<String, Double> host, PrintStream err) {
         new TreeMap<>(deployment.resources().amounts()).forEach((name, needed) -> {
             double offered = host.getOrDefault(name, 0.0);
-            if (needed > offered) {
+            if (needed > offered && !name.equals(ResourceAmounts.SERVER)) {
                 err.println("note: " + keyOf(deployment) + "resources." + name + " is " + CheckCommand.number(needed)
                         + ", but a node of this configuration has " + CheckCommand.number(offered)
                         + ": replicas start only on nodes that have enough");

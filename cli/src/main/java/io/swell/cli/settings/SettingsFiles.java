@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOriginFactory;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.ConfigurationFile;
+import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.properties.Property;
 import io.swell.shared.config.properties.PropertyTree;
 import java.io.IOException;
@@ -48,8 +49,9 @@ public final class SettingsFiles {
         List<List<Property>> sources = Stream.concat(
                         active.documents().stream().map(SettingsFiles::propertiesOf),
                         Stream.of(propertiesOf(environment)))
-                .map(source ->
-                        source.filter(it -> sections.test(it.words().get(1))).toList())
+                .map(source -> source.filter(it ->
+                                sections.test(it.words().get(1)) || (sections.test("deployments") && namesServer(it)))
+                        .toList())
                 .toList();
         Optional<ConfigurationFile> hocon = Optional.of(file.resolveSibling("application.conf"))
                 .filter(Files::exists)
@@ -58,7 +60,12 @@ public final class SettingsFiles {
         List<String> notes = new ArrayList<>(active.notes());
         hocon.ifPresent(it -> notes.addAll(it.notes()));
         Config properties = PropertyTree.merge(sources, NodeMain.withDefaults(below), active.placeholders()::resolve);
-        return ConfigurationFile.of(file, properties.withFallback(below), notes);
+        Config withServers = ServerDeployments.withSprings(properties).withoutPath("swell.spring");
+        return ConfigurationFile.of(file, withServers.withFallback(below), notes);
+    }
+
+    private static boolean namesServer(Property property) {
+        return String.join(".", property.words()).matches("(?i)swell\\.spring\\.(web|grpc)\\.deployment");
     }
 
     private static Stream<Property> propertiesOf(Document document) {

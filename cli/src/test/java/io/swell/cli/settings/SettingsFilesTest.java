@@ -71,6 +71,15 @@ class SettingsFilesTest {
     }
 
     @Test
+    void theDeploymentOfAWebServerIsAServer() throws IOException {
+        Path file = write("application.yaml", "swell: { spring.web.deployment: shop, deployments.shop.replicas: 2 }");
+
+        assertThat(SettingsFiles.read(file).settings().deployments())
+                .singleElement()
+                .matches(shop -> shop.isServer());
+    }
+
+    @Test
     void aProjectsSourceFileIsReadOverItsHocon() throws IOException {
         write("application.conf", "KEY = 3, swell.deployments.other {}");
         Path file = write(

@@ -2,6 +2,8 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.ServerNodes;
+import java.util.Optional;
 
 /**
  * Converts a deployment's load for the adaptive policy, which counts in slots of a constant size. So measured slots can change while the
@@ -19,6 +21,10 @@ final class WeightedLoad {
 
     Interval of(Interval real, DeploymentSlots slots) {
         int unit = slots.config().first();
+        Optional<ServerNodes.Summary> server = slots.server().summary();
+        if (server.isPresent()) {
+            return ofServer(real, server.get(), unit * slots.busyNodes(server.get()), unit);
+        }
         double weight = (double) unit / slots.reach();
         Interval load = slots.config().isMeasured() ? leftForReplicas(real, slots) : real;
         double byCpu =
@@ -29,6 +35,15 @@ final class WeightedLoad {
                 Math.max(weight * load.running(), byCpu),
                 weight * load.waitingNow(),
                 weight);
+    }
+
+    /** A server's nodes say how full they are, so requests that only wait for something else fill nothing. */
+    private static Interval ofServer(Interval real, ServerNodes.Summary nodes, double running, int unit) {
+        // When a burst begins, the capacity may still be that of a few cold requests.
+        double capacity = Math.max(nodes.capacity(), real.running() / Math.max(1, real.replicas()));
+        double weight = capacity > 0 ? unit / capacity : 1;
+        double ofQueue = weight * nodes.curable();
+        return with(real, ofQueue * real.waiting(), running, ofQueue * real.waitingNow(), weight);
     }
 
     /** Takes out what changes of the slots cause or cure. */

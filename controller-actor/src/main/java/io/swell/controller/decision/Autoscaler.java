@@ -16,6 +16,7 @@ import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -195,6 +196,14 @@ public final class Autoscaler {
         inUse.forEach(deployment -> setUse(deployment, CallUse.NONE));
         uses.forEach(this::setUse);
         inUse = uses.keySet();
+    }
+
+    /** Takes in how full a server's node is. It counts from the deployment's next decision on. */
+    public void observeServer(ServerUse use, long nowMicros) {
+        Scaled scaled = deployments.find(use.deployment());
+        if (scaled != null) {
+            scaled.state.slots().server().take(use, nowMicros);
+        }
     }
 
     private void setUse(DeploymentId deployment, CallUse use) {

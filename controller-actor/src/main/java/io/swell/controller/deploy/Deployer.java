@@ -13,6 +13,7 @@ import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.OrderAnswer;
@@ -232,9 +233,15 @@ public final class Deployer {
     }
 
     /** Why a command for the deployment is refused; empty if it is not. */
-    public Optional<OrderAnswer> refusal(DeploymentId deployment) {
-        if (specs.config(deployment) == null) {
+    public Optional<OrderAnswer> refusal(OperatorOrder order) {
+        DeploymentId deployment = order.deployment();
+        DeploymentConfig config = specs.config(deployment);
+        if (config == null) {
             return Optional.of(OrderAnswer.notDeployed(deployment));
+        }
+        if (config.isServer() && order.replicas().orElse(1) == 0) {
+            String why = deployment + " cannot have 0 replicas, since " + ServerDeployments.NOT_ZERO;
+            return Optional.of(new OrderAnswer(deployment, OrderAnswer.Outcome.REFUSED, 0, why));
         }
         return adopted ? Optional.empty() : Optional.of(OrderAnswer.notYet(deployment, HAS_JUST_BEGUN));
     }

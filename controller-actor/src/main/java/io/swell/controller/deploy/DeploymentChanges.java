@@ -30,6 +30,7 @@ import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -137,7 +138,16 @@ public final class DeploymentChanges {
     }
 
     private Verdict judge(ChangeDeployment change) {
-        return judge.judge(change.deployment(), change.configuration(), change.version());
+        Verdict verdict = judge.judge(change.deployment(), change.configuration(), change.version());
+        return change.canaryShare() > 0
+                        && verdict.configuration()
+                                .filter(DeploymentConfig::isServer)
+                                .isPresent()
+                ? new Verdict(
+                        verdict.answer()
+                                .refused("a server can have no canary, since its load balancer chooses the node"),
+                        Optional.empty())
+                : verdict;
     }
 
     /** Returns whether something has changed. */

@@ -4,6 +4,7 @@ import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
@@ -135,7 +136,8 @@ public final class DeployedSpecs {
     }
 
     /** The same object for all deployments with equal limits. */
-    public RoutingLimits limits(DeploymentConfig config, int slots) {
+    public RoutingLimits limits(DeploymentConfig config, int measured) {
+        int slots = config.isServer() ? ServerDeployments.limitOf(config) : measured;
         return limits.computeIfAbsent(
                 new RoutingLimits(
                         slots, config.maxQueuedRequests(), config.autoscaling().sloWait(), config.routing()),

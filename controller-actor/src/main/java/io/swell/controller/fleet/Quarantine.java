@@ -13,6 +13,7 @@ import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Micros;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.ReplicaLife;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ public final class Quarantine {
                 .filter(end -> !isAlone || !end.evidence().isEmpty())
                 .ifPresent(end -> {
                     List<Resident> residents = end.replicas().stream()
+                            .filter(each -> !isServer(each.deployment()))
                             .map(each -> resident(
                                     each.deployment(),
                                     each.version(),
@@ -103,7 +105,7 @@ public final class Quarantine {
 
     private List<Resident> residents(Host host, long now) {
         return host.replicas().stream()
-                .filter(replica -> !replica.isQueued())
+                .filter(replica -> !replica.isQueued() && !isServer(replica.id().deployment()))
                 .map(replica -> resident(
                         replica.id().deployment(),
                         replica.version(),
@@ -111,6 +113,14 @@ public final class Quarantine {
                         replica.knownSinceMicros(),
                         now))
                 .toList();
+    }
+
+    /** A server runs on its nodes with or without replicas, so holding those back would only take capacity away. */
+    private boolean isServer(DeploymentId id) {
+        DeploymentState deployment = deployments.get(id);
+        return deployment != null
+                && deployment.isDeployed()
+                && deployment.template().resources().amounts().containsKey(ResourceAmounts.SERVER);
     }
 
     private Resident resident(DeploymentId id, String version, boolean isStarting, long sinceMicros, long now) {

@@ -32,6 +32,9 @@ public final class DeploymentSlots {
     /** Null for a fixed number. */
     private final @Nullable MeasuredSlots measured;
 
+    /** Takes the place of all that is measured here, once a node of a server has reported. */
+    private final ServerNodes server = new ServerNodes();
+
     private CallUse use = CallUse.NONE;
     private @Nullable Totals last;
     private double unmeasuredSeconds;
@@ -68,7 +71,18 @@ public final class DeploymentSlots {
     }
 
     public CallUse use() {
-        return use;
+        return server.summary()
+                .map(nodes -> new CallUse(nodes.cpu(), 0, 0, 0, 0))
+                .orElse(use);
+    }
+
+    public ServerNodes server() {
+        return server;
+    }
+
+    /** The nodes that a server's load fills, without what a warm-up adds. */
+    public double busyNodes(ServerNodes.Summary nodes) {
+        return (1 - coldShare) * nodes.busy();
     }
 
     /** Sets the share of the calls' time that is due to a warm-up. Such calls say nothing about the slots or the CPU that are needed. */
@@ -90,7 +104,8 @@ public final class DeploymentSlots {
      * @param mayChange false while the concurrency is limited or tested in another way
      */
     public void watch(Totals now, boolean mayChange) {
-        if (measured == null && use.calls() == 0) {
+        if (server.summary().isPresent() || (measured == null && use.calls() == 0)) {
+            clearsQueue = false;
             last = null; // nothing to learn, as for most deployments of a large cluster
             return;
         }
@@ -174,12 +189,15 @@ public final class DeploymentSlots {
 
     /** The calls that a replica takes now. */
     public int present() {
+        if (server.summary().isPresent()) {
+            return server.slots();
+        }
         return measured == null ? config.most() : measured.present();
     }
 
     /** The calls that a replica would take if they came. Replicas and nodes are planned with this number. */
     public int reach() {
-        return measured != null && canMeasure() ? measured.reach() : present();
+        return measured != null && canMeasure() && server.summary().isEmpty() ? measured.reach() : present();
     }
 
     /** The slots that suit the CPU use of its calls, without any bound. */

@@ -13,6 +13,7 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.slots.ServerNodes;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
@@ -108,6 +109,10 @@ final class DeploymentStatuses {
 
     private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
         DeploymentScaler scaler = autoscaler.of(config.id());
+        Optional<ServerNodes.Summary> server = scaler.slots().server().summary();
+        if (server.isPresent()) {
+            return ServerText.of(server.get(), scaler.slots().present());
+        }
         SlotText text = new SlotText(config, scaler.slots(), scaler.queue().worker());
         boolean isBehindHandler =
                 Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));

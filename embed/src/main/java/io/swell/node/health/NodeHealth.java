@@ -39,6 +39,7 @@ public final class NodeHealth implements Extension {
 
     private volatile boolean leaving;
     private volatile boolean sealed;
+    private volatile boolean servesAlone;
     private volatile boolean awaitsSuccessor;
 
     private NodeHealth(ActorSystem<?> system) {
@@ -73,6 +74,11 @@ public final class NodeHealth implements Extension {
     /** Adds a condition of the program, which returns why the node is not ready. */
     public void addCondition(Supplier<Optional<String>> whyNotReady) {
         conditions.add(whyNotReady);
+    }
+
+    /** The node has a server of its own, which needs no cluster. So its readiness does not wait for one. */
+    public void servesAlone() {
+        servesAlone = true;
     }
 
     /** The process leaves: from now on its actors may end. */
@@ -118,7 +124,7 @@ public final class NodeHealth implements Extension {
 
     private Optional<String> whyNotInCluster() {
         MemberStatus status = Cluster.get(system).selfMember().status();
-        if (status.equals(MemberStatus.up()) || status.equals(MemberStatus.weaklyUp())) {
+        if (servesAlone || status.equals(MemberStatus.up()) || status.equals(MemberStatus.weaklyUp())) {
             return Optional.empty();
         }
         if (status.equals(MemberStatus.joining())) {

@@ -354,6 +354,7 @@ final class ManagementRoutes {
         return switch (answer.outcome()) {
             case ACCEPTED -> JsonResponses.ok(new OrderView(answer.deployment().name(), answer.target()));
             case NOT_DEPLOYED -> throw Refusal.notDeployed(answer.deployment());
+            case REFUSED -> throw new Refusal(StatusCodes.BAD_REQUEST, answer.objection());
             case NOT_YET -> throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, answer.objection());
         };
     }

@@ -15,6 +15,7 @@ import io.swell.shared.config.RecorderSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.ServiceTally;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -24,10 +25,12 @@ import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +58,8 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
 
     private record Used(HostUse use) implements Command {}
 
+    private record Served(ServerUse use) implements Command {}
+
     private enum Due implements Command {
         INSTANCE
     }
@@ -76,6 +81,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
 
     private long flushedMillis;
     private List<HostUse.Share> used = List.of();
+    private final Map<DeploymentId, HostUse.Share> servers = new HashMap<>();
     private Map<DeploymentId, Integer> replicas = Map.of();
     private Map<DeploymentId, Integer> writtenReplicas = Map.of();
 
@@ -111,6 +117,10 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
         context.getSystem()
                 .eventStream()
                 .tell(new EventStream.Subscribe<>(HostUse.class, context.messageAdapter(HostUse.class, Used::new)));
+        context.getSystem()
+                .eventStream()
+                .tell(new EventStream.Subscribe<>(
+                        ServerUse.class, context.messageAdapter(ServerUse.class, Served::new)));
         try {
             writer = RecordingWriter.open(file, settings.maxBytes());
             context.getLog().info("Recording the load of this process. file={}", file);
@@ -126,10 +136,17 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
                 .onMessage(ReplicasCounted.class, this::onReplicasCounted)
                 .onMessage(Sampled.class, this::onSampled)
                 .onMessage(Used.class, this::onUsed)
+                .onMessage(Served.class, served -> onServed(served.use()))
                 .onMessage(Due.class, due -> ask())
                 .onMessage(Finish.class, this::onFinish)
                 .onSignal(PostStop.class, signal -> onPostStop())
                 .build();
+    }
+
+    /** A server's requests run outside of its replica, so their host does not measure them. */
+    private Behavior<Command> onServed(ServerUse use) {
+        servers.put(use.deployment(), new HostUse.Share(use.deployment(), 1, use.cpu(), false, 0, use.running(), 0, 0));
+        return this;
     }
 
     private Behavior<Command> onReplicasCounted(ReplicasCounted message) {
@@ -182,7 +199,7 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
     }
 
     private Map<DeploymentId, LoadRow.Hosted> hosted(long millis) {
-        return used.stream()
+        return Stream.concat(used.stream(), servers.values().stream().filter(share -> share.calls() > 0))
                 .collect(Collectors.toMap(
                         HostUse.Share::deployment,
                         share -> new LoadRow.Hosted(

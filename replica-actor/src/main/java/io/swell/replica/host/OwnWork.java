@@ -38,9 +38,12 @@ public final class OwnWork implements Extension {
         return system.registerExtension(ID);
     }
 
-    /** To be called before the node starts. */
-    public void add(Part part) {
+    /** A part that comes too late for {@link #finish} is finished immediately, or it would keep a sealed node for ever. */
+    public synchronized void add(Part part) {
         unfinished.add(part);
+        if (finished != null) {
+            onNewThread(() -> close(part));
+        }
     }
 
     /** Finishes all parts concurrently. Further calls return the same stage, which never fails. */

@@ -164,7 +164,8 @@ public final class Answers {
     /** Answers a caller of a replica that runs jobs. */
     void cannotBeCalled(ReplicaCommand message) {
         if (message instanceof Execute execute) {
-            String why = replica.deployment() + " takes jobs from its queue and cannot be called";
+            String why = replica.deployment()
+                    + " cannot be called: it takes jobs from its queue, or requests at its own port";
             fail(execute, new UnsupportedOperationException(why), false);
         } else if (message instanceof Abandon order) {
             doesNotHave(order);

@@ -21,6 +21,7 @@ import io.swell.shared.trace.CallContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,16 @@ final class ReplicaHostPoolTest {
         work.finish().toCompletableFuture().join();
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
         assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+    }
+
+    @Test
+    void ownWorkThatIsAddedAfterTheSealIsFinishedToo() {
+        seal();
+        CompletableFuture<Boolean> finished = new CompletableFuture<>();
+
+        OwnWork.get(fixture.kit.system()).add(new OwnWork.Part(() -> "the server", () -> finished.complete(true)));
+
+        assertThat(finished).succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

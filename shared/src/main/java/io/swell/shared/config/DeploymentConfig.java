@@ -75,6 +75,9 @@ public record DeploymentConfig(
                         "must be at least batch.max-size (" + size + "), or no batch can fill",
                         maxOngoingRequests,
                         "batch.max-size"));
+        if (resources.hasServer()) {
+            ServerDeployments.check(rules, hosted, routing, autoscaling);
+        }
         rules.that(
                         !measuresSlots || routing.batch().maxSize().isEmpty(),
                         "max-ongoing-requests",
@@ -167,6 +170,11 @@ public record DeploymentConfig(
                 autoscaling);
     }
 
+    /** Whether it stands for a web or gRPC server of the program, whose requests pass no handle. */
+    public boolean isServer() {
+        return resources.hasServer();
+    }
+
     /** The same for another deployment. */
     DeploymentConfig named(DeploymentId other) {
         return new DeploymentConfig(
@@ -216,8 +224,9 @@ public record DeploymentConfig(
      */
     static Optional<DeploymentConfig> read(DeploymentId id, ConfigSection section) {
         section.require(section.wholeNumber("replicas") >= 1, "replicas", "must be at least 1");
-        ResourceAmounts resources =
-                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE);
+        ResourceAmounts resources = section.part(
+                        ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE)
+                .withServer(section.read("server", ValueType.TRUTH));
         AutoscalingConfig autoscaling =
                 section.part(AutoscalingConfig.read(section.section("autoscaling")), AutoscalingConfig.STAND_IN);
         RoutingConfig routing = section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT);

@@ -85,7 +85,11 @@ public final class DeploymentText {
 
     /** The text of a configuration. */
     public static String of(DeploymentConfig config) {
-        Map<String, Object> differing = without(DEFAULTS, values(config));
+        Map<String, Object> values = values(config);
+        Map<String, Object> differing = without(DEFAULTS, values);
+        if (config.isServer()) {
+            ServerDeployments.OWN_DEFAULTS.keySet().forEach(key -> differing.put(key, values.get(key)));
+        }
         differing.putIfAbsent(AUTOSCALING, Map.of()); // else the number of replicas would be fixed
         return ConfigValueFactory.fromMap(differing).render(ConfigRenderOptions.concise());
     }
@@ -213,6 +217,7 @@ public final class DeploymentText {
     private static Map<String, Object> values(DeploymentConfig config) {
         Map<String, Object> values = JSON.convertValue(config, new TypeReference<>() {});
         values.remove("id");
+        values.put("resources", config.resources().withServer(false).amounts());
         if (config.drainAwaitsCalls()) {
             values.remove("graceful-shutdown-timeout"); // once it is written, even the default value is exact
         }

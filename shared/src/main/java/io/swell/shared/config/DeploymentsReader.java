@@ -126,7 +126,7 @@ final class DeploymentsReader {
     }
 
     private Optional<DeploymentConfig> read(DeploymentId id, String path, ConfigObject declared) {
-        ConfigObject merged = declared.withFallback(defaults);
+        ConfigObject merged = ServerDeployments.overDefaults(declared, defaults);
         if (!ConfigurationLimits.hasFewLevels(merged)) {
             problems.add(new ConfigProblem(path, ConfigurationLimits.LEVELS_RULE, "", Origins.text(declared.origin())));
             return Optional.empty();
@@ -134,6 +134,8 @@ final class DeploymentsReader {
         boolean scales = declared.containsKey("autoscaling");
         ConfigSection section = new ConfigSection(path, declared, scales ? merged : fixed(merged), problems);
         section.require(!scales || !declared.containsKey("replicas"), "replicas", "must not stand beside autoscaling");
+        section.require(
+                !scales || !ServerDeployments.lacksGoal(declared, merged), "autoscaling", ServerDeployments.NEEDS_GOAL);
         return DeploymentConfig.read(id, section).map(this::share);
     }
 

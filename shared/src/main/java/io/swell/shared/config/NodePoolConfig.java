@@ -148,12 +148,13 @@ public record NodePoolConfig(
         return path() + "." + sectionOf(provider);
     }
 
+    /** Also takes over whether its nodes run a server, which only their files can change. */
     NodePoolConfig withProviderOf(NodePoolConfig other) {
         return new NodePoolConfig(
                 name,
                 other.provider,
                 other.providerConfig,
-                resources,
+                resources.withServer(other.resources.hasServer()),
                 minNodes,
                 maxNodes,
                 spare,

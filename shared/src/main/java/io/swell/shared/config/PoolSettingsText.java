@@ -74,7 +74,7 @@ public final class PoolSettingsText {
 
     private static Map<String, Object> values(NodePoolConfig pool) {
         Map<String, Object> values = new HashMap<>();
-        values.put("resources", pool.resources().amounts());
+        values.put("resources", pool.resources().withServer(false).amounts());
         values.put("min-nodes", pool.minNodes());
         values.put("max-nodes", pool.maxNodes());
         values.put("spare", pool.spare().isPresent() ? pool.spare().getAsInt() : "auto");

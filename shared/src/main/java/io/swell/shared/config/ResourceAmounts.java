@@ -20,11 +20,30 @@ public record ResourceAmounts(Map<String, Double> amounts) {
 
     public static final ResourceAmounts NONE = new ResourceAmounts(Map.of());
 
+    /**
+     * The resource that the replica of a server takes, and of which a node behind the load balancer offers 1. So placement and pools
+     * need no rule for servers.
+     *
+     * @hidden users write {@code server = true}
+     */
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public static final String SERVER = "swell-server";
+
     public ResourceAmounts {
         amounts = Map.copyOf(amounts);
         Require require = new Require();
         new TreeMap<>(amounts).forEach((name, amount) -> require.positive(ConfigUtil.joinPath(name), amount));
         require.orThrow();
+    }
+
+    boolean hasServer() {
+        return amounts.containsKey(SERVER);
+    }
+
+    ResourceAmounts withServer(boolean has) {
+        Map<String, Double> changed = new HashMap<>(amounts);
+        changed.compute(SERVER, (name, before) -> has ? 1.0 : null);
+        return new ResourceAmounts(changed);
     }
 
     /** The bytes that this JVM offers to replicas with {@code memory = auto}. */

@@ -103,7 +103,7 @@ public record SwellSettings(
          */
         SettingsReader(Config root) {
             try {
-                this.root = ConfigurationLimits.resolve("configuration", root);
+                this.root = ServerDeployments.withOffers(ConfigurationLimits.resolve("configuration", root));
             } catch (ConfigException e) {
                 throw InvalidConfiguration.unreadable("configuration", e);
             }

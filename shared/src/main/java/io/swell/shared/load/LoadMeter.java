@@ -138,6 +138,25 @@ public final class LoadMeter {
         end(next);
     }
 
+    /** For a server, whose requests begin and end their waits unseen: sets the present numbers, and adds arrivals. */
+    public void holds(long nowNanos, int waiting, int running, long arrived) {
+        int next = begin(nowNanos);
+        values[QUEUED] = waiting;
+        values[RUNNING] = running;
+        values[ARRIVALS] += arrived;
+        end(next);
+    }
+
+    /** A server's request has ended. {@link #holds} sets the present numbers. */
+    public void served(long nowNanos, boolean failed, boolean late) {
+        int next = begin(nowNanos);
+        values[failed ? FAILURES : COMPLETIONS]++;
+        if (late) {
+            values[LATE_WAITS]++;
+        }
+        end(next);
+    }
+
     /** A running request ended without an answer of user code. */
     public void failed(long nowNanos) {
         int next = begin(nowNanos);

@@ -390,6 +390,27 @@ public sealed interface ControllerCommand {
     record ListenerState(boolean isStopped, String needsReplica) {}
 
     /**
+     * How full one node of a deployment with {@code server = true} was in the last second. Its requests are in its load report.
+     *
+     * @param utilization of its fullest part; 1 if that is full, and more if the node uses more CPU than it offers
+     * @param fullest that part, in words
+     * @param running requests that waited for nothing in the node, on average
+     * @param cpu processors that its requests used
+     * @param lacksConnections whether requests wait because a database accepts no further connection
+     */
+    record ServerUse(
+            DeploymentId deployment,
+            ProcessId process,
+            boolean hasReplica,
+            double utilization,
+            String fullest,
+            double running,
+            double queued,
+            double cpu,
+            boolean lacksConnections)
+            implements ControllerCommand, WireMessage {}
+
+    /**
      * Whether the jobs of some replicas move.
      *
      * @param working replicas whose last poll succeeded

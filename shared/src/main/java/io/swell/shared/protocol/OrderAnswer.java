@@ -18,7 +18,9 @@ public record OrderAnswer(DeploymentId deployment, Outcome outcome, int target, 
         /** The same command may be accepted soon. */
         NOT_YET,
         /** There is no deployment of that name. */
-        NOT_DEPLOYED
+        NOT_DEPLOYED,
+        /** The deployment cannot follow this command. */
+        REFUSED
     }
 
     public static OrderAnswer accepted(DeploymentId deployment, int target) {

@@ -49,7 +49,8 @@ class DeploymentTextTest {
         List<String> forgotten = new ArrayList<>();
         Config defaults = ConfigFactory.defaultReference().getConfig("swell.deployment-defaults");
         for (String key : keys("", defaults.root())) {
-            String base = "autoscaling {}\n" + (key.equals("max-auto-requests") ? "max-ongoing-requests = auto\n" : "");
+            String base = (key.equals("server") ? "" : "autoscaling {}\n")
+                    + (key.equals("max-auto-requests") ? "max-ongoing-requests = auto\n" : "");
             DeploymentConfig plain = read(base);
             DeploymentConfig changed = otherValues(key).stream()
                     .map(value -> readIfValid(base + key + " = " + value))

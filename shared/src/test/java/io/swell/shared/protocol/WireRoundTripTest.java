@@ -192,6 +192,8 @@ class WireRoundTripTest {
                         prefix + "ControllerCommand$CanaryCounts[directory, deployment, version, tried, others]",
                         prefix
                                 + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, listener, replyTo]",
+                        prefix
+                                + "ControllerCommand$ServerUse[deployment, process, hasReplica, utilization, fullest, running, queued, cpu, lacksConnections]",
                         prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
                         prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",

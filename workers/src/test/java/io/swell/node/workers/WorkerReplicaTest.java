@@ -361,7 +361,7 @@ class WorkerReplicaTest {
 
         assertThat(handle.expectMessageClass(HandleCommand.RequestFailed.class, PATIENCE)
                         .message())
-                .isEqualTo("images takes jobs from its queue and cannot be called");
+                .isEqualTo("images cannot be called: it takes jobs from its queue, or requests at its own port");
     }
 
     private static class Forwarding implements QueueWorker<Integer> {

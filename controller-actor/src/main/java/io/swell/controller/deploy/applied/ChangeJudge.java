@@ -82,7 +82,10 @@ public final class ChangeJudge {
             } catch (InvalidConfiguration e) {
                 return refused(id, String.valueOf(e.getMessage()));
             }
-            String problem = objection(after);
+            String problem = after.isServer() == (before != null && before.isServer())
+                    ? objection(after)
+                    : "swell.deployments." + id + ".server must stay " + !after.isServer()
+                            + ": only the nodes' own configuration can change it";
             if (!problem.isEmpty()) {
                 return refused(id, problem);
             }

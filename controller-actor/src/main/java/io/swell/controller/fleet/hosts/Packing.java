@@ -42,7 +42,7 @@ public final class Packing {
     public static int scarceKinds(ResourceAmounts resources) {
         int kinds = 0;
         for (String name : resources.amounts().keySet()) {
-            kinds += name.equals(CPU) || name.equals(MEMORY) ? 0 : 1;
+            kinds += name.equals(CPU) || name.equals(MEMORY) || name.equals(ResourceAmounts.SERVER) ? 0 : 1;
         }
         return kinds;
     }

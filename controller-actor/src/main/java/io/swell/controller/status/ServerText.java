@@ -1,0 +1,30 @@
+package io.swell.controller.status;
+
+import io.swell.controller.slots.ServerNodes;
+import io.swell.shared.protocol.ClusterStatus.ReplicaSizing;
+
+/** Tells operators what fills the nodes of a server, and why more nodes would not help. */
+final class ServerText {
+
+    private ServerText() {}
+
+    static ReplicaSizing of(ServerNodes.Summary nodes, int slots) {
+        String reason = "the load fills " + BottleneckText.number(Math.rint(100 * nodes.busy()) / 100)
+                + " nodes; a node is full at about " + BottleneckText.number(nodes.capacity())
+                + " running requests, limited by " + nodes.fullest();
+        return new ReplicaSizing(slots, nodes.cpu(), nodes.capacity() == 0 ? "" : reason, advice(nodes));
+    }
+
+    private static String advice(ServerNodes.Summary nodes) {
+        if (nodes.overloaded().isPresent()) {
+            return "requests queue at " + nodes.overloaded().get().address() + " while " + nodes.idle()
+                    + (nodes.idle() == 1 ? " node is" : " nodes are")
+                    + " mostly idle, so more nodes do not help: set the load balancer to least connections or least requests,"
+                    + " and check that it has all nodes and no sticky sessions";
+        }
+        return nodes.curable() < 0.5
+                ? "requests wait because a connection pool cannot open connections, so more nodes do not help: check the"
+                        + " database and its limit of connections"
+                : "";
+    }
+}

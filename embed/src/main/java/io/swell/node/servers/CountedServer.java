@@ -1,0 +1,212 @@
+package io.swell.node.servers;
+
+import io.swell.handle.AnsweredRequest;
+import io.swell.handle.HandleRegistry;
+import io.swell.replica.running.RequestGauge;
+import io.swell.server.ServerLoad;
+import io.swell.server.ServerRequest;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A server of the program. Its requests pass no actor and need no replica: the load balancer routes them, and they are counted where
+ * they run. So a server answers alike with and without a controller.
+ */
+final class CountedServer implements ServerLoad {
+
+    /**
+     * Where the load of a server with a deployment goes.
+     *
+     * @param replica the gauge of this node's replica; null while it has none
+     */
+    record Reporting(DeploymentId deployment, HandleRegistry registry, Supplier<@Nullable RequestGauge> replica) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(CountedServer.class);
+    private static final RequestOutcome COMPLETED = new RequestOutcome.Completed("");
+    private static final long POLL_MILLIS = 100;
+
+    /** Null if the server is only drained. */
+    private final @Nullable Reporting reporting;
+
+    private final ObjIntConsumer<InetSocketAddress> sharedPorts;
+    private final LoadMeter meter = new LoadMeter(System.nanoTime());
+    private final OpenRequests<CountedRequest> requests;
+    private final ServerSampler sampler;
+    private volatile RoutingLimits limits = new RoutingLimits(Integer.MAX_VALUE, -1, Optional.empty());
+    private volatile long lateAfterNanos = Long.MAX_VALUE;
+    private volatile boolean isDraining;
+    private volatile String awaited = "its server";
+
+    CountedServer(@Nullable Reporting reporting, ObjIntConsumer<InetSocketAddress> sharedPorts) {
+        this.reporting = reporting;
+        this.sharedPorts = sharedPorts;
+        this.requests = new OpenRequests<>(meter, System::nanoTime, () -> {
+            if (reporting != null) {
+                reporting.registry().urgent(reporting.deployment());
+            }
+        });
+        this.sampler = new ServerSampler(requests);
+    }
+
+    LoadMeter meter() {
+        return meter;
+    }
+
+    OpenRequests<CountedRequest> requests() {
+        return requests;
+    }
+
+    ServerSampler sampler() {
+        return sampler;
+    }
+
+    /** Takes the deployment's present settings. */
+    void follow(RoutingLimits changed) {
+        limits = changed;
+        lateAfterNanos = changed.sloWait().map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE);
+        admit(requests.limitTo(changed.maxOngoingRequests(), changed.maxQueuedRequests()), System.nanoTime());
+    }
+
+    @Override
+    public ServerRequest begin(Supplier<String> name, @Nullable Executor executor) {
+        long nowNanos = System.nanoTime();
+        long queued = executor == null || reporting == null
+                ? 0
+                : sampler.queueOf(executor).left(nowNanos);
+        CountedRequest request = new CountedRequest(this, name, nowNanos, queued);
+        OpenRequests.Admission admission = requests.begin(request, nowNanos);
+        if (admission == OpenRequests.Admission.RUNS) {
+            request.admit(0);
+        } else if (admission == OpenRequests.Admission.REFUSED && reporting != null) {
+            request.refuse();
+            tell(
+                    reporting,
+                    request,
+                    new RequestOutcome.Rejected(reporting.deployment(), limits.maxQueuedRequests()),
+                    0,
+                    0);
+        }
+        return request;
+    }
+
+    @Override
+    public ServerRequest beginStream() {
+        CountedRequest stream = new CountedRequest(this, () -> "", System.nanoTime(), 0);
+        stream.beginAsStream();
+        requests.beginStream(stream);
+        return stream;
+    }
+
+    /** @param waitedNanos since it began, as far as it knows; any larger number if it never had its turn */
+    void answered(CountedRequest request, long waitedNanos, boolean hasLeftItsThread, @Nullable String failure) {
+        long nowNanos = System.nanoTime();
+        long inside = nowNanos - request.begunNanos;
+        long elsewhere = hasLeftItsThread ? sampler.takeWaitOfOtherThread() : 0;
+        long served = Math.max(0, Math.max(0, inside - waitedNanos) - elsewhere);
+        long took = request.queuedNanos + inside;
+        admit(requests.end(request, failure != null, took - served > lateAfterNanos, nowNanos), nowNanos);
+        if (reporting == null) {
+            return;
+        }
+        reporting.registry().slotUsed(reporting.deployment(), served);
+        RequestGauge replica = reporting.replica().get();
+        if (replica != null) {
+            replica.ended(nowNanos - served);
+        }
+        RequestOutcome outcome = failure == null
+                ? COMPLETED
+                : new RequestOutcome.HandlerFailed(reporting.deployment(), failure, request.name.get());
+        tell(reporting, request, outcome, took - served, took);
+    }
+
+    private void tell(Reporting to, CountedRequest request, RequestOutcome outcome, long waitedNanos, long tookNanos) {
+        CallContext context = CallContext.NONE.withMethod(request.name.get());
+        to.registry()
+                .answered(new AnsweredRequest(
+                        to.deployment(), true, context, outcome, waitedNanos, tookNanos, waitedNanos > lateAfterNanos));
+    }
+
+    private static void admit(List<CountedRequest> next, long nowNanos) {
+        for (CountedRequest request : next) {
+            request.admit(Math.max(0, nowNanos - request.begunNanos));
+        }
+    }
+
+    /** Returns false if nothing is measured. */
+    boolean measureThisThread() {
+        if (reporting != null) {
+            sampler.measureThisThread();
+        }
+        return reporting != null;
+    }
+
+    double waitPerCpuTime() {
+        return sampler.waitPerCpuTime();
+    }
+
+    void requestsLeaveThreads() {
+        sampler.expectOtherThreads();
+    }
+
+    @Override
+    public void watchThreads(Executor executor, Supplier<Usage> usage) {
+        sampler.queueOf(executor).readWith(usage);
+    }
+
+    @Override
+    public LongConsumer watchConnections(Supplier<Usage> usage) {
+        return reporting == null ? nanos -> {} : sampler.watchConnections(usage);
+    }
+
+    @Override
+    public void sharePort(InetSocketAddress shared, int ownPort) {
+        sharedPorts.accept(shared, ownPort);
+    }
+
+    @Override
+    public boolean isDraining() {
+        return isDraining;
+    }
+
+    /** What {@link #drain} waits for. */
+    String awaited() {
+        return awaited;
+    }
+
+    /** Blocks until the node may go. */
+    void drain(Duration longestJob, BooleanSupplier isSealed) throws InterruptedException {
+        isDraining = true;
+        ServerDrain drain = new ServerDrain(System.nanoTime(), longestJob);
+        while (true) {
+            Thread.sleep(POLL_MILLIS);
+            OpenRequests.Open open = requests.open();
+            Optional<String> rest = drain.awaited(open, isSealed.getAsBoolean(), System.nanoTime());
+            if (rest.isPresent()) {
+                awaited = rest.get();
+                continue;
+            }
+            if (drain.wasIgnored(open, System.nanoTime())) {
+                LOG.warn(
+                        "Requests still arrive, though this node has not been ready for minutes; it no longer waits for them to stop."
+                                + " Let the load balancer follow the readiness probe.");
+            }
+            return;
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.swell.node.servers;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.Behaviors;
+import io.swell.handle.HandleRegistry;
+import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
+import io.swell.handle.directory.SubscribeHandle;
+import io.swell.handle.reports.MetricsPusherActor;
+import io.swell.node.health.NodeHealth;
+import io.swell.replica.factory.HandlerFactories;
+import io.swell.replica.host.OwnWork;
+import io.swell.replica.running.RequestGauge;
+import io.swell.server.ServerLoad;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ServerDeployments;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.HandleId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import io.swell.shared.protocol.DirectoryCommand;
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the program's servers to the actors of its process. Thread-safe. */
+public final class Servers {
+
+    /** The parts of the process that a server reports to. */
+    public record Links(
+            ProcessId process,
+            ActorRef<ControllerCommand> controller,
+            ActorRef<PusherCommand> pusher,
+            ActorRef<DirectoryCommand> directory,
+            HandleRegistry registry) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(Servers.class);
+
+    /** Handles are numbered from 1 upwards. */
+    private static final long METER_NUMBER = Long.MAX_VALUE;
+
+    private static final long SAMPLE_MILLIS = 50;
+    private static final long READING_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int READINGS_PER_IDLE_REPORT = 5;
+
+    private final ActorSystem<?> system;
+    private final SwellSettings settings;
+    private final Map<DeploymentId, AtomicReference<@Nullable RequestGauge>> replicas = new HashMap<>();
+    private final Map<String, CountedServer> servers = new HashMap<>();
+
+    /** Registers the replicas of all servers that the configuration declares, since they may be ordered as soon as the host runs. */
+    public Servers(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
+        this.system = system;
+        this.settings = settings;
+        for (DeploymentConfig config : settings.deployments()) {
+            if (config.isServer()) {
+                AtomicReference<@Nullable RequestGauge> gauge = new AtomicReference<>();
+                replicas.put(config.id(), gauge);
+                handlers.register(config.id(), replica -> new ServerReplica(gauge));
+            }
+        }
+    }
+
+    /** A server that is drained, but is no load. */
+    public synchronized ServerLoad withoutDeployment() {
+        return servers.computeIfAbsent("", first -> drained(null));
+    }
+
+    /** @throws IllegalArgumentException if the deployment is no server */
+    public synchronized ServerLoad of(DeploymentId deployment, Links links) {
+        AtomicReference<@Nullable RequestGauge> replica = replicas.get(deployment);
+        if (replica == null) {
+            throw new IllegalArgumentException("swell.deployments." + deployment
+                    + " must be declared with server = true, since a server counts its requests for it");
+        }
+        return servers.computeIfAbsent(deployment.name(), first -> {
+            CountedServer server = drained(new CountedServer.Reporting(deployment, links.registry(), replica::get));
+            NodeHealth.get(system).servesAlone();
+            links.pusher()
+                    .tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), server.meter()));
+            followSettings(deployment, server, links);
+            Thread sampler = new Thread(
+                    () -> sample(deployment, server.sampler(), replica, links), "swell-server-" + deployment);
+            sampler.setDaemon(true);
+            sampler.start();
+            system.getWhenTerminated().thenRun(sampler::interrupt);
+            return server;
+        });
+    }
+
+    private CountedServer drained(CountedServer.@Nullable Reporting reporting) {
+        CountedServer server = new CountedServer(reporting, (shared, own) -> SharedPort.start(system, shared, own));
+        Duration longestJob = system.settings().config().getDuration("swell.longest-job");
+        OwnWork.get(system)
+                .add(new OwnWork.Part(
+                        server::awaited, () -> server.drain(longestJob, NodeHealth.get(system)::isSealed)));
+        return server;
+    }
+
+    /** This node's file counts until the controller has sent the settings, which an operator may have changed. */
+    private void followSettings(DeploymentId deployment, CountedServer server, Links links) {
+        settings.deployments().stream()
+                .filter(config -> config.id().equals(deployment))
+                .forEach(config -> server.follow(new RoutingLimits(
+                        ServerDeployments.limitOf(config),
+                        config.maxQueuedRequests(),
+                        config.autoscaling().sloWait())));
+        ActorRef<Object> follower = system.systemActorOf(
+                Behaviors.receiveMessage(message -> {
+                    if (message instanceof RoutesChanged changed
+                            && changed.routes().replicas().isOfDeployment()) {
+                        server.follow(changed.routes().replicas().limits());
+                    } else if (message instanceof HostUse use) {
+                        server.sampler()
+                                .othersUse(use.deployments().stream()
+                                        .mapToDouble(HostUse.Share::cpu)
+                                        .sum());
+                    }
+                    return Behaviors.same();
+                }),
+                "swell-server-" + deployment,
+                Props.empty());
+        links.directory().tell(new SubscribeHandle(deployment, follower.narrow()));
+        system.eventStream().tell(new EventStream.Subscribe<>(HostUse.class, follower.narrow()));
+    }
+
+    /** Runs on a thread of its own, since Akka's timer is too coarse, and the pools' methods are not Swell's code. */
+    private void sample(
+            DeploymentId deployment,
+            ServerSampler sampler,
+            AtomicReference<@Nullable RequestGauge> replica,
+            Links links) {
+        double offered = settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.MAX_VALUE);
+        long readNanos = System.nanoTime();
+        int idleReadings = 0;
+        boolean hasFailed = false;
+        while (true) {
+            try {
+                Thread.sleep(SAMPLE_MILLIS);
+                sampler.sample();
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException e) {
+                if (!hasFailed) {
+                    LOG.warn(
+                            "Cannot read a server's threads or connections. Logged once. deployment={}", deployment, e);
+                }
+                hasFailed = true;
+            }
+            if (System.nanoTime() - readNanos >= READING_NANOS) {
+                readNanos = System.nanoTime();
+                ServerGauge.Reading now = sampler.read(offered);
+                idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
+                if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
+                    ServerUse use = new ServerUse(
+                            deployment,
+                            links.process(),
+                            replica.get() != null,
+                            now.utilization(),
+                            now.fullest().words,
+                            now.running(),
+                            now.queued(),
+                            now.cpu(),
+                            now.lacksConnections());
+                    links.controller().tell(use);
+                    system.eventStream().tell(new EventStream.Publish<>(use)); // for a recording
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.swell.node.servers;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import akka.cluster.typed.Cluster;
+import io.swell.node.health.NodeHealth;
+import io.swell.node.providers.ProcessPools;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Tells a {@link PortForwarder} the ports of the ready JVMs on its machine. Each JVM has an actor that is registered with the
+ * receptionist while its node is ready. The actor's name ends with the port, so no message is needed.
+ */
+final class SharedPort {
+
+    private enum Check {
+        READINESS
+    }
+
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    private SharedPort() {}
+
+    static void start(ActorSystem<?> system, InetSocketAddress shared, int ownPort) {
+        String name = "swell-port-" + shared.getPort();
+        ServiceKey<Check> key = ServiceKey.create(Check.class, name);
+        if (!ProcessPools.isPoolProcess()) {
+            PortForwarder forwarder = new PortForwarder(shared, ownPort);
+            system.getWhenTerminated().thenRun(forwarder::close);
+            system.receptionist()
+                    .tell(Receptionist.subscribe(
+                            key, system.systemActorOf(follow(key, forwarder), name, Props.empty())));
+        }
+        if (Cluster.get(system).selfMember().hasRole("replica")) {
+            system.systemActorOf(
+                    Behaviors.<Check>withTimers(timers -> {
+                        timers.startTimerWithFixedDelay(Check.READINESS, INTERVAL);
+                        return announce(key, false);
+                    }),
+                    name + "-" + ownPort,
+                    Props.empty());
+        }
+    }
+
+    private static Behavior<Check> announce(ServiceKey<Check> key, boolean isRegistered) {
+        return Behaviors.receive((context, check) -> {
+            boolean isReady = NodeHealth.get(context.getSystem()).whyNotReady().isEmpty();
+            if (isReady == isRegistered) {
+                return Behaviors.same();
+            }
+            ActorRef<Check> self = context.getSelf();
+            context.getSystem()
+                    .receptionist()
+                    .tell(isReady ? Receptionist.register(key, self) : Receptionist.deregister(key, self));
+            return announce(key, isReady);
+        });
+    }
+
+    private static Behavior<Receptionist.Listing> follow(ServiceKey<Check> key, PortForwarder forwarder) {
+        return Behaviors.receive((context, listing) -> {
+            Address own = Cluster.get(context.getSystem()).selfMember().address();
+            List<Integer> ports = listing.getServiceInstances(key).stream()
+                    .map(ActorRef::path)
+                    .filter(path -> path.address().hasLocalScope()
+                            || path.address().getHost().equals(own.getHost()))
+                    .map(path ->
+                            Integer.valueOf(path.name().substring(path.name().lastIndexOf('-') + 1)))
+                    .toList();
+            forwarder.forwardTo(ports);
+            return Behaviors.same();
+        });
+    }
+}
