@@ -35,6 +35,7 @@
     <module>integrations/redis</module>
     <module>integrations/kafka</module>
     <module>integrations/sharding</module>
+    <module>integrations/grpc</module>
     <module>integrations/spring-boot</module>
     <module>cli</module>
     <module>dist</module>
@@ -58,6 +59,7 @@
     <hikari.version>6.3.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.1.1</kafka.version>
+    <grpc.version>1.79.0</grpc.version>
     <reactor.version>3.7.19</reactor.version>
     <guava.version>33.7.2-jre</guava.version>
     <protobuf.version>4.32.1</protobuf.version>
