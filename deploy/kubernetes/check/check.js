@@ -20,7 +20,7 @@ const PACKAGES = {
 const CHART = join(here, "../../helm/swell");
 const FOR_KUBECTL = join(here, "kubectl-values.yaml");
 const EVERY_VALUE = join(here, "all-values.yaml");
-const EXAMPLES = [join(here, "node-values.yaml"), join(here, "../../../examples/spring-kubernetes/values.yaml")];
+const EXAMPLES = [join(here, "node-values.yaml"), join(here, "shop-values.yaml"), join(here, "../../../examples/spring-kubernetes/values.yaml")];
 /** Values that the chart must refuse, each with a part of its message. */
 const REFUSED = {
   "image=": "image must name",
@@ -102,6 +102,7 @@ function checkMerging() {
   assert.match(variable("StatefulSet shop-controller", "JAVA_TOOL_OPTIONS"), /=60 -XX:\+UseSerialGC .*-Da=b$/);
   assert.doesNotMatch(variable("Deployment shop-node-large", "JAVA_TOOL_OPTIONS"), /G1/);
   assert.match(named("ConfigMap shop").data["platform.conf"], /cpu = 4, memory = 787MiB/);
+  assert.deepEqual(named("ConfigMap shop").data["platform.conf"].match(/node-pools\.\w+|swell-server = null/g), ["node-pools.general", "node-pools.large", "swell-server = null"]);
   assert.equal(named("StatefulSet shop-controller").spec.template.spec.topologySpreadConstraints[0].topologyKey, "topology.kubernetes.io/zone");
 }
 

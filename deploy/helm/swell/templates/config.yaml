@@ -45,6 +45,10 @@ data:
         {{- $jvm := include "swell.jvm" (dict "root" $ "pool" $name) | fromYaml }}
         # A pod's CPU, and the part of its heap that replicas get.
         resources { cpu = {{ include "swell.quantity" $pool.cpu }}, memory = {{ int $jvm.offeredMiB }}MiB{{ range $key, $amount := $pool.offers }}, {{ $key }} = {{ $amount }}{{ end }} }
+        {{- if ne $name "general" }}
+        # Its pods are not behind the Service, so they add nothing to a web or gRPC server.
+        resources.swell-server = null
+        {{- end }}
         min-nodes = {{ int $pool.minNodes }}
         max-nodes = {{ int $pool.maxNodes }}
       }

@@ -3,6 +3,7 @@ package io.swell.spring.boot;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
+import io.swell.spring.servers.SharedPorts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ReflectionUtils;
 
 /** How this application was started, so that a pool with the provider {@code processes} can start it again. */
@@ -21,20 +21,14 @@ record Launch(Optional<Class<?>> mainClass, List<String> arguments) {
 
     private static final String PROFILES = "--spring.profiles.active=";
 
-    /** The value -1 turns a port off. A process of a pool is reached through the cluster alone. */
-    private static final Map<String, Object> NO_PORTS = Map.of("server.port", -1, "management.server.port", -1);
-
-    /** Adds the launch to the context as a bean, and turns off the ports of a pool's process. */
+    /** Adds the launch to the context as a bean, and keeps the ports of a pool's processes apart. */
     static final class Listener implements ApplicationListener<ApplicationPreparedEvent> {
 
         @Override
         public void onApplicationEvent(ApplicationPreparedEvent event) {
             ConfigurableApplicationContext context = event.getApplicationContext();
-            if (Swell.isPoolProcess()) {
-                context.getEnvironment()
-                        .getPropertySources()
-                        .addFirst(new MapPropertySource("swellPoolProcess", NO_PORTS));
-            } else if (!context.getBeanFactory().containsSingleton("swellLaunch")) {
+            SharedPorts.prepare(context);
+            if (!Swell.isPoolProcess() && !context.getBeanFactory().containsSingleton("swellLaunch")) {
                 List<String> arguments =
                         withProfiles(event.getArgs(), context.getEnvironment().getActiveProfiles());
                 context.getBeanFactory()

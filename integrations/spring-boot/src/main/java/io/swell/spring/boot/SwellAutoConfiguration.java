@@ -8,6 +8,7 @@ import io.swell.spring.beans.InstanceEvents;
 import io.swell.spring.checks.ClassInjections;
 import io.swell.spring.listeners.ListenersConfiguration;
 import io.swell.spring.listeners.ScaledListeners;
+import io.swell.spring.servers.ServersConfiguration;
 import io.swell.spring.settings.NodeSettings;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ public class SwellAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty(name = DeploymentBeans.ENABLED, matchIfMissing = true)
-    @Import(ListenersConfiguration.class)
+    @Import({ListenersConfiguration.class, ServersConfiguration.class})
     static class WithNode {
 
         @Bean

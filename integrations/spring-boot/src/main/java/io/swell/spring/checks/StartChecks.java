@@ -103,7 +103,7 @@ public record StartChecks(
         boolean isTest = node.outsideTest().isPresent();
         if (judged.hostsReplicas() && (isTest || (judged.isAlone() && !Swell.isPoolProcess()))) {
             List<DeploymentConfig> hosted = swell.configuredDeployments().stream()
-                    .filter(DeploymentConfig::hosted)
+                    .filter(config -> config.hosted() && !config.isServer())
                     .toList();
             for (String shortage : judged.shortages(hosted, swell.configuredPools())) {
                 String text = (isTest ? "Outside of this test, " : "Not enough capacity: ") + shortage;

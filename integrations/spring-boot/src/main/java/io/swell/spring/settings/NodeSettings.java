@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
@@ -109,10 +110,16 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
         Map<String, Integer> declared = new HashMap<>(beans);
         if (!listed.entrySet().stream()
                 .allMatch(each -> beans.containsKey(each.getKey())
+                        || isServer(each.getKey(), config)
                         || (each.getValue() instanceof ConfigObject keys && keys.containsKey("handler")))) {
             declared.keySet().retainAll(listed.keySet());
         }
         return declared;
+    }
+
+    private static boolean isServer(String deployment, Config config) {
+        return Stream.of("swell.spring.web.deployment", "swell.spring.grpc.deployment")
+                .anyMatch(key -> valueOf(config, key).equals(Optional.of(deployment)));
     }
 
     @Override

@@ -7,11 +7,14 @@ import com.typesafe.config.ConfigValue;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.properties.PropertyValues;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +29,22 @@ public record SpringSettings(
         boolean usesApplicationJackson,
         boolean propagatesMdc,
         boolean propagatesLocale,
-        Optional<Boolean> propagatesUser) {
+        Optional<Boolean> propagatesUser,
+        Servers servers) {
+
+    /**
+     * For the application's own servers.
+     *
+     * @param web the deployment of its web server
+     * @param grpc that of its gRPC server
+     */
+    public record Servers(
+            Optional<String> web, Optional<String> grpc, List<String> probes, Optional<Duration> maxConnectionAge) {
+
+        public Optional<String> deployment() {
+            return web.or(() -> grpc);
+        }
+    }
 
     /** What happens to a call within an open transaction. */
     public enum InTransaction {
@@ -49,9 +67,15 @@ public record SpringSettings(
                 section.truth("use-application-jackson"),
                 section.truth("propagate.mdc"),
                 section.truth("propagate.locale"),
-                section.optionalTruth("propagate.user"));
+                section.optionalTruth("propagate.user"),
+                section.servers());
         section.finish();
         return settings;
+    }
+
+    /** Only the servers' part, which is needed before the node starts. The node reports what is wrong in it. */
+    public static Servers serversOf(Config root) {
+        return new Reader(root).servers();
     }
 
     private static final class Reader {
@@ -72,6 +96,47 @@ public record SpringSettings(
         Optional<Boolean> optionalTruth(String key) {
             known.add(key);
             return root.hasPath(SECTION + key) ? Optional.of(truth(key)) : Optional.empty();
+        }
+
+        Servers servers() {
+            Optional<String> web = optional("web.deployment", "must be a deployment's name", this::text, name -> true);
+            return new Servers(
+                    web,
+                    optional(
+                            "grpc.deployment",
+                            "must be a deployment's name, and equal to web.deployment if that is set, since both servers share their node",
+                            this::text,
+                            name -> web.orElse(name).equals(name)),
+                    optional(
+                                    "web.probes",
+                                    "must be a list of paths that begin with /",
+                                    root::getStringList,
+                                    paths -> paths.stream().allMatch(path -> path.startsWith("/")))
+                            .orElse(List.of()),
+                    optional(
+                            "max-connection-age",
+                            "must be a duration of at least 1s",
+                            root::getDuration,
+                            age -> age.toSeconds() >= 1));
+        }
+
+        private String text(String path) {
+            if (root.getValue(path).unwrapped() instanceof String text) {
+                return text;
+            }
+            throw new IllegalArgumentException("no text");
+        }
+
+        private <T> Optional<T> optional(String key, String rule, Function<String, T> value, Predicate<T> isValid) {
+            known.add(key);
+            if (!root.hasPath(SECTION + key)) {
+                return Optional.empty();
+            }
+            Optional<T> read = read(key, rule, () -> Optional.of(value.apply(SECTION + key)), Optional.empty());
+            if (read.isPresent() && !isValid.test(read.get())) {
+                refuse(SECTION + key, rule);
+            }
+            return read;
         }
 
         InTransaction inTransaction(String key) {

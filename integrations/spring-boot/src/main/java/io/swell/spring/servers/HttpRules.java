@@ -1,0 +1,71 @@
+package io.swell.spring.servers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+/** Tells probes, streams and failures from other HTTP requests, alike for Spring MVC and WebFlux. */
+final class HttpRules {
+
+    static final String EVENTS = "text/event-stream";
+
+    /** How the {@code User-Agent} of health checks and scrapes begins. */
+    private static final List<String> AGENTS =
+            List.of("kube-probe/", "ELB-HealthChecker/", "GoogleHC/", "Envoy/HC", "Consul Health Check", "Prometheus/");
+
+    private static final List<String> STREAMS = List.of(
+            EVENTS, "application/x-ndjson", "application/jsonl", "application/stream+", "multipart/x-mixed-replace");
+
+    /** A client can send any word as the method. */
+    private static final int LONGEST_METHOD = 10;
+
+    private final List<String> probes = new ArrayList<>();
+
+    /** @param prefix of all of the application's paths, such as a context path */
+    HttpRules(List<String> listed, String prefix, Environment environment) {
+        String actuator = withoutSlash(environment.getProperty("management.endpoints.web.base-path", "/actuator"));
+        Stream<String> known =
+                actuator.isEmpty() ? Stream.of("/health", "/info", "/metrics", "/prometheus") : Stream.of(actuator);
+        Stream.of(known, Stream.of("/livez", "/readyz"), listed.stream())
+                .flatMap(paths -> paths)
+                .forEach(path -> probes.addAll(List.of(path, withoutSlash(prefix) + path)));
+    }
+
+    private static String withoutSlash(String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    }
+
+    boolean isProbe(String path, @Nullable String agent) {
+        for (String probe : probes) {
+            if (path.startsWith(probe) && (path.length() == probe.length() || path.charAt(probe.length()) == '/')) {
+                return true;
+            }
+        }
+        return beginsWithAny(agent, AGENTS);
+    }
+
+    static boolean isStream(@Nullable String contentType) {
+        return beginsWithAny(contentType, STREAMS);
+    }
+
+    private static boolean beginsWithAny(@Nullable String text, List<String> starts) {
+        for (String start : starts) {
+            if (text != null && text.startsWith(start)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static @Nullable String failure(int status) {
+        return status >= 500 ? "status " + status : null;
+    }
+
+    /** @param route the pattern of its mapping, since the path itself may hold a secret; null if it has none */
+    static String name(String method, @Nullable Object route) {
+        String known = method.length() > LONGEST_METHOD ? "HTTP" : method;
+        return route == null ? known : known + " " + route;
+    }
+}

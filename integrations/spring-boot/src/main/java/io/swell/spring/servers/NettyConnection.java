@@ -1,0 +1,49 @@
+package io.swell.spring.servers;
+
+import io.netty.channel.Channel;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.server.reactive.AbstractServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import reactor.netty.Connection;
+import reactor.netty.http.server.HttpServerRequest;
+
+/** The connection of a request to Reactor Netty. */
+record NettyConnection(Channel channel, boolean isHttp1) {
+
+    private static final AttributeKey<Long> FIRST_RESPONSE = AttributeKey.valueOf("swell-first-response");
+
+    /** Null with another server, and in a test without one. */
+    static @Nullable NettyConnection of(ServerHttpRequest request) {
+        if (request instanceof ServerHttpRequestDecorator decorator) {
+            return of(decorator.getDelegate());
+        }
+        // Spring's mock throws if it is asked for its native request.
+        boolean isNettys = request.getClass().getName().endsWith(".ReactorServerHttpRequest");
+        Object given = isNettys ? ((AbstractServerHttpRequest) request).getNativeRequest() : null;
+        return given instanceof HttpServerRequest own && given instanceof Connection connection
+                ? new NettyConnection(connection.channel(), own.version().majorVersion() == 1)
+                : null;
+    }
+
+    Executor eventLoop() {
+        return channel.eventLoop();
+    }
+
+    boolean isOlderThan(Duration age) {
+        Attribute<Long> first = channel.attr(FIRST_RESPONSE);
+        Long sinceNanos = first.get();
+        if (sinceNanos == null) {
+            first.set(System.nanoTime());
+        }
+        return sinceNanos != null && System.nanoTime() - sinceNanos > age.toNanos();
+    }
+
+    void whenClosed(Runnable action) {
+        var unused = channel.closeFuture().addListener(closed -> action.run());
+    }
+}

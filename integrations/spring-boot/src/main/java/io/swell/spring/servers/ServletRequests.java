@@ -1,0 +1,216 @@
+package io.swell.spring.servers;
+
+import io.swell.server.ServerLoad;
+import io.swell.server.ServerRequest;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.FilterConfig;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+
+/** Counts the requests of a servlet container. It wraps neither request nor response. */
+final class ServletRequests implements Filter, Adapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServletRequests.class);
+    private static final String ROUTE = "org.springframework.web.servlet.HandlerMapping.bestMatchingPattern";
+
+    private final ApplicationServers servers;
+    private final Environment environment;
+    private final HttpRules rules;
+
+    /** Requests that may yet turn out to be streams: Spring sets their content type with the first event. */
+    private final Set<Exchange> undecided = ConcurrentHashMap.newKeySet();
+
+    /** Stands for all WebSockets, since a filter does not see them close. */
+    private final AtomicReference<@Nullable ServerRequest> newestUpgrade = new AtomicReference<>();
+
+    private @Nullable ServerRequest earlierUpgrade;
+    private volatile @Nullable TomcatConnectors tomcat;
+
+    ServletRequests(ApplicationServers servers, Environment environment) {
+        this.servers = servers;
+        this.environment = environment;
+        String prefix = environment.getProperty("server.servlet.context-path", "")
+                + environment.getProperty("spring.mvc.servlet.path", "");
+        this.rules = new HttpRules(servers.settings().probes(), prefix, environment);
+    }
+
+    @Override
+    public void init(FilterConfig config) {
+        Object resources = config.getServletContext().getAttribute("org.apache.catalina.resources");
+        if (resources != null) {
+            tomcat = new TomcatConnectors(resources, servers.settings().maxConnectionAge());
+        } else if (servers.settings().web().isPresent()) {
+            LOG.info(
+                    "The web server is no Tomcat, so Swell sees neither its queue nor how many of its threads are busy.");
+        }
+    }
+
+    private ServerLoad load() {
+        return servers.web().orElseThrow().get();
+    }
+
+    @Override
+    public void doFilter(ServletRequest given, ServletResponse answer, FilterChain chain)
+            throws IOException, ServletException {
+        if (!(given instanceof HttpServletRequest request && answer instanceof HttpServletResponse response)
+                || !counts(request)) {
+            chain.doFilter(given, answer);
+            return;
+        }
+        Exchange exchange = new Exchange(request, response);
+        if (!exchange.counted.turn().toCompletableFuture().join()) {
+            response.setHeader("Retry-After", "1");
+            response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+            return;
+        }
+        String thrown = null;
+        try {
+            exchange.begin();
+            chain.doFilter(request, response);
+        } catch (IOException | ServletException | RuntimeException | Error e) {
+            boolean hasClientLeft = e instanceof IOException && response.isCommitted();
+            thrown = hasClientLeft
+                    ? null
+                    : (e.getCause() == null ? e : e.getCause()).getClass().getSimpleName();
+            throw e;
+        } finally {
+            exchange.returned(thrown);
+        }
+    }
+
+    /** Calls of gRPC over servlets have their own interceptor. */
+    private boolean counts(HttpServletRequest request) {
+        String type = request.getContentType();
+        return !rules.isProbe(request.getRequestURI(), request.getHeader("User-Agent"))
+                && !(type != null
+                        && type.startsWith("application/grpc")
+                        && servers.settings().grpc().isPresent());
+    }
+
+    private final class Exchange implements AsyncListener {
+        private final HttpServletRequest request;
+        private final HttpServletResponse response;
+        private final String method;
+        private final ServerRequest counted;
+        private volatile @Nullable Object route;
+        private volatile boolean isWatched;
+
+        Exchange(HttpServletRequest request, HttpServletResponse response) {
+            this.request = request;
+            this.response = response;
+            this.method = request.getMethod();
+            TomcatConnectors connectors = tomcat;
+            this.counted = load().begin(
+                            () -> HttpRules.name(method, route),
+                            connectors == null ? null : connectors.executorOf(request));
+        }
+
+        void begin() {
+            counted.enter();
+            if (HttpRules.EVENTS.equals(request.getHeader("Accept"))) {
+                watch(); // it may write events on this thread, and never return
+            }
+        }
+
+        private void watch() {
+            isWatched = true;
+            undecided.add(this);
+        }
+
+        void returned(@Nullable String thrown) {
+            route = request.getAttribute(ROUTE);
+            if (thrown == null && request.isAsyncStarted()) {
+                counted.leave();
+                request.getAsyncContext().addListener(this);
+                if (HttpRules.isStream(response.getContentType())
+                        || HttpRules.EVENTS.equals(request.getHeader("Accept"))) {
+                    counted.streams();
+                } else {
+                    watch();
+                }
+            } else if (response.getStatus() == HttpServletResponse.SC_SWITCHING_PROTOCOLS) {
+                counted.streams();
+                endUpgrade(newestUpgrade.getAndSet(counted));
+            } else {
+                end(thrown == null ? HttpRules.failure(response.getStatus()) : thrown);
+            }
+        }
+
+        /** Under the lock, so that the container has not recycled the response. */
+        synchronized void decide() {
+            if (isWatched && HttpRules.isStream(response.getContentType())) {
+                undecided.remove(this);
+                counted.streams();
+            }
+        }
+
+        private void end(@Nullable String failure) {
+            if (isWatched) {
+                synchronized (this) {
+                    isWatched = false;
+                }
+                undecided.remove(this);
+            }
+            counted.ended(failure);
+        }
+
+        @Override
+        public void onComplete(AsyncEvent event) {
+            end(HttpRules.failure(response.getStatus()));
+        }
+
+        @Override
+        public void onStartAsync(AsyncEvent event) {
+            event.getAsyncContext().addListener(this);
+        }
+
+        @Override
+        public void onTimeout(AsyncEvent event) {} // the completion follows, with the status
+
+        @Override
+        public void onError(AsyncEvent event) {
+            if (event.getThrowable() instanceof IOException) {
+                end(null); // the client has left
+            }
+        }
+    }
+
+    private static void endUpgrade(@Nullable ServerRequest upgrade) {
+        if (upgrade != null) {
+            upgrade.ended(null);
+        }
+    }
+
+    @Override
+    public void everySecond() {
+        undecided.forEach(Exchange::decide);
+        TomcatConnectors connectors = tomcat;
+        if (connectors != null) {
+            connectors.update(load());
+            // Tomcat counts a WebSocket only after the filter has returned, so the last second's is checked.
+            if (connectors.hasNoWebSocket() && newestUpgrade.compareAndSet(earlierUpgrade, null)) {
+                endUpgrade(earlierUpgrade);
+            }
+            earlierUpgrade = newestUpgrade.get();
+        }
+    }
+
+    @Override
+    public void listening(SharedPorts ports) {
+        ports.shareWeb(servers, environment);
+    }
+}

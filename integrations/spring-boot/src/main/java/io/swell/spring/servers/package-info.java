@@ -1,0 +1,8 @@
+/**
+ * Internal. Adapts the application's web and gRPC servers to {@link io.swell.server.ServerLoad}. Read
+ * {@link io.swell.spring.servers.ApplicationServers} first.
+ */
+@NullMarked
+package io.swell.spring.servers;
+
+import org.jspecify.annotations.NullMarked;
