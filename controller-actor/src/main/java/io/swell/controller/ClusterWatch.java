@@ -11,6 +11,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.GetCurrentState;
 import akka.cluster.typed.Subscribe;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.probes.NodeProbes;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.transport.ServiceKeys;
@@ -62,10 +63,8 @@ final class ClusterWatch {
                         context.messageAdapter(ClusterEvent.MemberEvent.class, ClusterWatch::ofMember),
                         ClusterEvent.MemberEvent.class));
         findRemoved(context, present);
-        cluster.subscriptions()
-                .tell(Subscribe.create(
-                        context.messageAdapter(ClusterEvent.ReachabilityEvent.class, ClusterWatch::ofReachability),
-                        ClusterEvent.ReachabilityEvent.class));
+        NodeProbes.get(context.getSystem())
+                .subscribe(context.messageAdapter(NodeProbes.Changed.class, ClusterWatch::ofReachability));
         context.getSystem()
                 .receptionist()
                 .tell(Receptionist.subscribe(
@@ -109,9 +108,13 @@ final class ClusterWatch {
         return arrives ? joined(member) : Irrelevant.INSTANCE;
     }
 
-    private static ControllerCommand ofReachability(ClusterEvent.ReachabilityEvent event) {
-        return new ReachabilityChanged(
-                processOf(event.member().uniqueAddress()), event instanceof ClusterEvent.ReachableMember);
+    /** A broken link between two other nodes concerns neither of them here, as long as they answer the controller's node. */
+    private static ControllerCommand ofReachability(NodeProbes.Changed change) {
+        return switch (change.state()) {
+            case REACHABLE -> new ReachabilityChanged(processOf(change.node()), true);
+            case UNREACHABLE -> new ReachabilityChanged(processOf(change.node()), false);
+            case SILENT, REMOVED -> Irrelevant.INSTANCE;
+        };
     }
 
     private static ProcessJoined joined(Member member) {

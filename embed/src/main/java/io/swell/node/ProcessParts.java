@@ -54,6 +54,7 @@ import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServiceTally;
+import io.swell.shared.probes.NodeProbes;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
@@ -200,7 +201,7 @@ public final class ProcessParts implements HandleRegistry {
         this.directory = spawn(
                 ReplicaDirectoryActor.create(
                         settings.handle(),
-                        ReachabilitySource.ofCluster(),
+                        ReachabilitySource.of(NodeProbes.get(system)),
                         (term, version) -> noteRouting(laterPusher.get(), term, version)),
                 "swell-replica-directory");
         this.pusher = spawn(

@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.config.RoutingConfig;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
@@ -51,7 +52,7 @@ class RetriedCallsTest {
     }
 
     private void cutOff(String replica) {
-        bench.loadOf(replica).setReachable(false);
+        bench.loadOf(replica).setNodeState(NodeState.UNREACHABLE);
         handle.tell(new DirectoryNotice.ReplicasUnreachable());
     }
 

@@ -11,6 +11,7 @@ import io.swell.handle.routing.WaitingLine;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.handle.statistics.CallShare;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas of one deployment, and the handles that use them. Used by the directory only. */
@@ -82,10 +82,9 @@ final class DeploymentTable {
      * Applies an update of the controller.
      *
      * @param complete whether {@code added} is the whole list
-     * @param reachable whether a replica's node can be reached now
      * @return new replicas
      */
-    List<KnownReplica> apply(DeploymentRoutes update, boolean complete, Predicate<ReplicaAddress> reachable) {
+    List<KnownReplica> apply(DeploymentRoutes update, boolean complete) {
         latest = update;
         Collection<ReplicaId> gone = complete ? absentFrom(update.added()) : update.removed();
         gone.forEach(this::delist);
@@ -96,7 +95,7 @@ final class DeploymentTable {
                 known.list();
                 known.load().setWarming(address.warming());
             } else {
-                KnownReplica replica = new KnownReplica(address, reachable.test(address));
+                KnownReplica replica = new KnownReplica(address);
                 replicas.put(address.replica(), replica);
                 news.add(replica);
             }
@@ -109,10 +108,9 @@ final class DeploymentTable {
      * Starts, continues or ends the trial of a configuration.
      *
      * @param phase from 0 to 1, see {@link CallShare}
-     * @param reachable whether a replica's node can be reached now
      * @return new replicas
      */
-    List<KnownReplica> tryReplicas(TryReplicas order, double phase, Predicate<ReplicaAddress> reachable) {
+    List<KnownReplica> tryReplicas(TryReplicas order, double phase) {
         if (order.replicas().isEmpty()) {
             endTrial();
             return List.of();
@@ -128,7 +126,7 @@ final class DeploymentTable {
             named.add(address.replica());
             KnownReplica known = replicas.get(address.replica());
             if (known == null) {
-                known = new KnownReplica(address, reachable.test(address));
+                known = new KnownReplica(address);
                 replicas.put(address.replica(), known);
                 news.add(known);
                 known.tryOut();
@@ -189,13 +187,18 @@ final class DeploymentTable {
         published = null;
     }
 
-    /** Sets the reachability of every replica at this address; handles share the flag. */
-    void setReachable(Address address, boolean reachable) {
-        replicas.values().stream().filter(replica -> replica.isAt(address)).forEach(replica -> replica.load()
-                .setReachable(reachable));
-        if (reachable) {
+    /** Sets the state of every replica at this address; handles share it. */
+    void setNodeState(Address address, NodeState state) {
+        boolean isConcerned = false;
+        for (KnownReplica replica : replicas.values()) {
+            if (replica.isAt(address)) {
+                replica.load().setNodeState(state);
+                isConcerned = true;
+            }
+        }
+        if (isConcerned && state == NodeState.REACHABLE) {
             line.slotFreed(null);
-        } else if (replicas.values().stream().anyMatch(replica -> replica.isAt(address))) {
+        } else if (isConcerned && state == NodeState.UNREACHABLE) {
             tellAll(new DirectoryNotice.ReplicasUnreachable());
         }
     }

@@ -15,11 +15,10 @@ final class KnownReplica {
     private boolean tried;
     private boolean ended;
 
-    KnownReplica(ReplicaAddress address, boolean reachable) {
+    KnownReplica(ReplicaAddress address) {
         this.ref = address.ref();
         this.load = new ReplicaLoad(
                 address.replica(), ref.path().address().toString().intern());
-        load.setReachable(reachable);
         load.setWarming(address.warming());
     }
 

@@ -14,16 +14,15 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.pattern.Patterns;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
-import io.swell.handle.directory.ReachabilitySource.NodeState;
 import io.swell.handle.directory.ReachabilitySource.ReachabilityChanged;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.NearestKey;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
-import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.DirectoryCommand.TryReplicas;
 import io.swell.shared.protocol.HandleCommand;
@@ -90,6 +89,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private final TimerScheduler<DirectoryCommand> timers;
     private final Duration deathGrace;
+    private final ReachabilitySource reachability;
     private final RoutingListener listener;
     private final PayloadChannel channel;
     private final RoutesReader reader;
@@ -97,7 +97,10 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private final Set<String> declared;
 
     private final Map<DeploymentId, DeploymentTable> tables = new HashMap<>();
-    private final Set<Address> unreachable = new HashSet<>();
+
+    /** The nodes that do not answer. */
+    private final Map<Address, NodeState> silent = new HashMap<>();
+
     /** By deployment with a trial, the number of the latest order. */
     private final Map<DeploymentId, Long> latestOrders = new HashMap<>();
 
@@ -109,7 +112,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             HandleSettings settings, ReachabilitySource reachability, RoutingListener listener) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             reachability.follow(context);
-            return new ReplicaDirectoryActor(context, timers, settings, listener);
+            return new ReplicaDirectoryActor(context, timers, settings, reachability, listener);
         }));
     }
 
@@ -117,10 +120,12 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             ActorContext<DirectoryCommand> context,
             TimerScheduler<DirectoryCommand> timers,
             HandleSettings settings,
+            ReachabilitySource reachability,
             RoutingListener listener) {
         super(context);
         this.timers = timers;
         this.deathGrace = settings.deathGrace();
+        this.reachability = reachability;
         this.listener = listener;
         this.channel = PayloadChannel.get(context.getSystem());
         this.reader = new RoutesReader(ActorRefResolver.get(context.getSystem()));
@@ -189,7 +194,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             return this;
         }
         find(order.deployment()).filter(DeploymentTable::isKnown).ifPresent(table -> {
-            connect(table.tryReplicas(order, RANDOM.nextDouble(), this::isReachable));
+            connect(table.tryReplicas(order, RANDOM.nextDouble()));
             if (table.isUnpublished()) {
                 table.publish();
             }
@@ -243,15 +248,15 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     }
 
     private Behavior<DirectoryCommand> onReachabilityChanged(ReachabilityChanged changed) {
-        DirectoryLog.reachability(changed);
-        if (changed.state() == NodeState.UNREACHABLE) {
-            unreachable.add(changed.address());
-        } else {
-            unreachable.remove(changed.address());
+        NodeState state = changed.state();
+        NodeState before = state == NodeState.SILENT || state == NodeState.UNREACHABLE
+                ? silent.put(changed.address(), state)
+                : silent.remove(changed.address());
+        if (state == NodeState.UNREACHABLE || before == NodeState.UNREACHABLE) {
+            DirectoryLog.reachability(changed); // a starved node is silent again and again
         }
-        if (changed.state() != NodeState.REMOVED) {
-            boolean reachable = changed.state() == NodeState.REACHABLE;
-            tables.values().forEach(table -> table.setReachable(changed.address(), reachable));
+        if (state != NodeState.REMOVED) {
+            tables.values().forEach(table -> table.setNodeState(changed.address(), state));
         }
         return this;
     }
@@ -365,7 +370,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         }
         for (DeploymentRoutes routes : deployments) {
             DeploymentTable table = table(routes.deployment());
-            connect(table.apply(routes, routes.complete(), this::isReachable));
+            connect(table.apply(routes, routes.complete()));
             table.publish();
             removeLaterIfUnused(routes.deployment(), table);
         }
@@ -377,14 +382,13 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                     .watchWith(
                             replica.ref(), new ReplicaTerminated(replica.load().replica()));
             Peer peer = channel.peerOf(replica.ref());
+            Address node = replica.ref().path().address();
+            replica.load().setNodeState(silent.getOrDefault(node, NodeState.REACHABLE));
             if (peer != null) {
                 replica.load().sendWhile(peer::hasRoom);
+                reachability.trafficOf(node).ifPresent(replica.load()::countAt);
             }
         }
-    }
-
-    private boolean isReachable(ReplicaAddress address) {
-        return !unreachable.contains(address.ref().path().address());
     }
 
     /**

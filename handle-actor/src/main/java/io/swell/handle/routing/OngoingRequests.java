@@ -156,11 +156,18 @@ public final class OngoingRequests {
         return repeat;
     }
 
-    /** Retries the attempts at unreachable replicas. They stay there too, since the node may only have paused. */
+    /**
+     * Moves the attempts at unreachable replicas. One whose message has not left this JVM waits for another replica. The others are retried
+     * if they may be, and stay there too, since the node may only have paused.
+     */
     public void retryUnreachable(long nowNanos) {
         for (Attempt attempt : attempts.withSlots()) {
             if (attempt.stage() == Stage.SENT && !attempt.replica().isReachable()) {
-                repeat(attempt, CallEvent.RETRY_UNREACHABLE, nowNanos);
+                if (attempt.takeBack()) {
+                    refused(attempt, nowNanos);
+                } else {
+                    repeat(attempt, CallEvent.RETRY_UNREACHABLE, nowNanos);
+                }
             }
         }
     }

@@ -3,6 +3,8 @@ package io.swell.handle.routing;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.handle.statistics.ReplicaScore;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.probes.NodeState;
+import io.swell.shared.probes.NodeTraffic;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,9 +35,12 @@ public final class ReplicaLoad {
     private final ReplicaScore score = new ReplicaScore();
     private final ReplicaPause pause = new ReplicaPause();
     private volatile BooleanSupplier connectionHasRoom = () -> true;
-    private volatile boolean reachable = true;
+    private volatile NodeState nodeState = NodeState.REACHABLE;
     private volatile boolean draining;
     private volatile boolean listed = true;
+
+    /** Null for a replica in this process. */
+    private volatile @Nullable NodeTraffic traffic;
 
     /** Counts how calls end while a configuration is tried; null otherwise. */
     private volatile @Nullable CallCounts counts;
@@ -97,6 +102,19 @@ public final class ReplicaLoad {
         connectionHasRoom = hasRoom;
     }
 
+    /** Sets where the calls at its node are counted. To be called before its first call. */
+    public void countAt(NodeTraffic ofNode) {
+        traffic = ofNode;
+    }
+
+    /** The replica has sent a message, so its node needs no probe. */
+    void answered() {
+        NodeTraffic ofNode = traffic;
+        if (ofNode != null) {
+            ofNode.answered();
+        }
+    }
+
     /** Reserves a slot unless {@code max} are taken. It must be released exactly once. */
     public boolean tryReserve(int max) {
         int taken = reserved.get();
@@ -104,6 +122,10 @@ public final class ReplicaLoad {
             int seen = reserved.compareAndExchange(taken, taken + 1);
             if (seen == taken) {
                 pause.sending();
+                NodeTraffic ofNode = traffic;
+                if (ofNode != null) {
+                    ofNode.callBegins();
+                }
                 return true;
             }
             taken = seen;
@@ -136,6 +158,10 @@ public final class ReplicaLoad {
         if (reserved.getAndDecrement() <= 0) {
             reserved.getAndIncrement();
             throw new IllegalStateException("replica " + replica + " has no slot to release");
+        }
+        NodeTraffic ofNode = traffic;
+        if (ofNode != null) {
+            ofNode.callEnds();
         }
         wakeParked();
     }
@@ -199,18 +225,19 @@ public final class ReplicaLoad {
         return score.slowStart() != null;
     }
 
-    public void setReachable(boolean reachable) {
-        this.reachable = reachable;
+    public void setNodeState(NodeState state) {
+        nodeState = state;
         wakeParked();
     }
 
+    /** Whether its calls may still be answered. That includes a node that is silent for a moment. */
     public boolean isReachable() {
-        return reachable;
+        return nodeState != NodeState.UNREACHABLE;
     }
 
     /** Whether it takes requests when it has room. */
     boolean isUsable() {
-        return reachable && !draining;
+        return nodeState == NodeState.REACHABLE && !draining;
     }
 
     /** Whether only a pause prevents requests. */

@@ -9,6 +9,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.service.Thrown;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a replica's reply to its attempt, and to what the process knows about the replica's slots. Each method returns false
@@ -26,7 +27,7 @@ public final class ReplicaReplies {
 
     /** The response is only decoded if the caller still waits. */
     public boolean completed(RequestCompleted reply, Supplier<RequestOutcome> decoded, long now) {
-        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        Attempt attempt = attemptOf(reply.requestId());
         if (attempt == null) {
             return false;
         }
@@ -47,7 +48,7 @@ public final class ReplicaReplies {
     }
 
     public boolean failed(RequestFailed reply, long now) {
-        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        Attempt attempt = attemptOf(reply.requestId());
         if (attempt == null) {
             return false;
         }
@@ -71,7 +72,7 @@ public final class ReplicaReplies {
     }
 
     public boolean refused(RequestRefused reply, long now) {
-        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        Attempt attempt = attemptOf(reply.requestId());
         if (attempt == null) {
             return false;
         }
@@ -91,7 +92,7 @@ public final class ReplicaReplies {
 
     /** The replica does not have the request. That only ends an attempt for which no caller waits. */
     public boolean unknown(RequestUnknown reply, long now) {
-        Attempt attempt = ongoing.attempts.find(reply.requestId());
+        Attempt attempt = attemptOf(reply.requestId());
         if (attempt == null || attempt.isOpen()) {
             return false;
         }
@@ -101,6 +102,14 @@ public final class ReplicaReplies {
         ongoing.attempts.end(attempt, now);
         dispatcher.slotFreed(now);
         return true;
+    }
+
+    private @Nullable Attempt attemptOf(long requestId) {
+        Attempt attempt = ongoing.attempts.find(requestId);
+        if (attempt != null) {
+            attempt.replica().answered();
+        }
+        return attempt;
     }
 
     private void notePlace(Attempt answered, boolean inLine, long now) {

@@ -46,7 +46,7 @@ class DeploymentTableTest {
         complete(one); // the next controller has no report from the host of replica two yet
         assertThat(routable()).containsExactly(one.replica());
 
-        table.apply(routes(false, List.of(two), List.of()), false, address -> true);
+        table.apply(routes(false, List.of(two), List.of()), false);
 
         assertThat(routable()).containsExactlyInAnyOrder(one.replica(), two.replica());
     }
@@ -66,7 +66,7 @@ class DeploymentTableTest {
     void aCanaryReplicaIsKeptApartUntilItIsListed() {
         table.subscribe(handle.getRef());
         complete(one);
-        assertThat(table.tryReplicas(trial(two), 0, address -> true)).hasSize(1);
+        assertThat(table.tryReplicas(trial(two), 0)).hasSize(1);
         RunningReplicas running = latest();
         assertThat(running.replicas()).extracting(ReplicaLoad::replica).containsExactly(one.replica());
         assertThat(requireNonNull(running.tried()).replicas())
@@ -83,8 +83,8 @@ class DeploymentTableTest {
     void afterAFailedTrialTheCanaryReplicaGetsNoCalls() {
         table.subscribe(handle.getRef());
         complete(one);
-        table.tryReplicas(trial(two), 0, address -> true);
-        table.tryReplicas(trial(), 0, address -> true);
+        table.tryReplicas(trial(two), 0);
+        table.tryReplicas(trial(), 0);
 
         assertThat(latest().tried()).isNull();
         assertThat(routable()).containsExactly(one.replica());
@@ -94,10 +94,10 @@ class DeploymentTableTest {
     void aCanaryTrialContinuesAfterATimeWithoutAController() {
         table.subscribe(handle.getRef());
         complete(one);
-        table.tryReplicas(trial(two), 0, address -> true);
+        table.tryReplicas(trial(two), 0);
         table.endTrial();
 
-        table.tryReplicas(trial(two), 0, address -> true);
+        table.tryReplicas(trial(two), 0);
 
         assertThat(requireNonNull(latest().tried()).replicas())
                 .extracting(ReplicaLoad::replica)
@@ -134,7 +134,7 @@ class DeploymentTableTest {
     }
 
     private void complete(ReplicaAddress... replicas) {
-        table.apply(routes(true, List.of(replicas), List.of()), true, address -> true);
+        table.apply(routes(true, List.of(replicas), List.of()), true);
     }
 
     private List<ReplicaId> routable() {

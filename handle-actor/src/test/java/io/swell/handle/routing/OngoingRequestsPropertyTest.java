@@ -10,6 +10,7 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
@@ -145,7 +146,11 @@ class OngoingRequestsPropertyTest {
             case 6, 7, 8, 9, 10, 11, 12, 13 -> answer(anyId(chance), chance);
             case 14 -> refuse(anyId(chance));
             case 15 -> {
-                replicas.get(chance.nextInt(replicas.size())).setReachable(chance.nextInt(4) > 0);
+                replicas.get(chance.nextInt(replicas.size()))
+                        .setNodeState(
+                                chance.nextInt(4) > 0
+                                        ? NodeState.REACHABLE
+                                        : chance.nextBoolean() ? NodeState.SILENT : NodeState.UNREACHABLE);
                 ongoing.retryUnreachable(now);
             }
             default -> rare(chance);

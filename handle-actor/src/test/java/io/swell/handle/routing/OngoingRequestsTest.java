@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.statistics.CallCounts;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
@@ -63,6 +64,34 @@ class OngoingRequestsTest {
         assertThat(replica.reserved()).isZero();
         assertThat(load()).isEqualTo(counts(0, 0, 1, 1, 0, 0, 0));
         assertThat(handle.dispatcher.nextDue()).isEmpty();
+    }
+
+    @Test
+    void aCallThatNeverLeftForAnUnreachableNodeWaitsForAnotherReplica() {
+        call(0);
+        handle.sent.get(0).waitsToBeSent(() -> true);
+        replica.setNodeState(NodeState.UNREACHABLE);
+        handle.ongoing.retryUnreachable(1);
+        handle.ongoing.replicaEnded(replica.replica(), 2);
+
+        assertThat(answers).isEmpty();
+        assertThat(replica.reserved()).isZero();
+        assertThat(handle.ongoing.hasWaiting()).isTrue();
+    }
+
+    @Test
+    void aSilentNodeGetsNoNewCallAndKeepsThoseThatItHas() {
+        call(0);
+        replica.setNodeState(NodeState.SILENT);
+        handle.ongoing.retryUnreachable(1);
+        handle.complete(1, "late", false, 2);
+        call(3);
+        assertThat(answers).containsExactly(new Completed("late"));
+        assertThat(handle.sent).hasSize(1);
+
+        replica.setNodeState(NodeState.REACHABLE);
+        handle.dispatcher.dispatch(4);
+        assertThat(handle.sent).hasSize(2);
     }
 
     @Test

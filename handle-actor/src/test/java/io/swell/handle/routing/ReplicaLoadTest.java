@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.swell.shared.probes.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -87,9 +88,9 @@ class ReplicaLoadTest {
 
     @Test
     void hasNoRoomWhileItCannotBeReached() {
-        load.setReachable(false);
+        load.setNodeState(NodeState.UNREACHABLE);
         assertThat(load.hasRoom(1, 0)).isFalse();
-        load.setReachable(true);
+        load.setNodeState(NodeState.REACHABLE);
         assertThat(load.hasRoom(1, 0)).isTrue();
     }
 

@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.probes.NodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -90,7 +91,7 @@ class ReplicaPickerTest {
         Loads.fill(replica, chance.nextInt(MAX + 1));
         switch (chance.nextInt(6)) {
             case 0 -> replica.drains();
-            case 1 -> replica.setReachable(false);
+            case 1 -> replica.setNodeState(NodeState.UNREACHABLE);
             case 2 -> replica.pause().refused(NOW - 5, 10, 10);
             case 3 -> replica.pause().refused(NOW - 50, 10, 10);
             default -> {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.handle.routing.SimulatedCalls.Work;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.testsupport.Seeds;
 import java.util.HashSet;
@@ -36,9 +37,9 @@ final class SlowStartTest {
             swell.run(2, slots);
             cold = swell.replicas().get(1);
             swell.atReplica = (replica, work) -> replica == 0 ? work : atCold(work);
-            cold.setReachable(false);
+            cold.setNodeState(NodeState.UNREACHABLE);
             steady(50, 3);
-            cold.setReachable(true);
+            cold.setNodeState(NodeState.REACHABLE);
             cold.setWarming(warmsUp);
         }
 
@@ -223,9 +224,9 @@ final class SlowStartTest {
         SimulatedCalls swell = new SimulatedCalls();
         swell.run(random.nextInt(2, 5), 5);
         ReplicaLoad cold = swell.replicas().get(0);
-        cold.setReachable(false);
+        cold.setNodeState(NodeState.UNREACHABLE);
         cold.setWarming(warmsUp);
-        swell.clock.after(5 * SECOND, () -> cold.setReachable(true));
+        swell.clock.after(5 * SECOND, () -> cold.setNodeState(NodeState.REACHABLE));
         swell.clock.after(19 * SECOND, () -> cold.setWarming(false));
         Set<String> cached = new HashSet<>();
         swell.atReplica = (replica, work) -> {

@@ -1,0 +1,3 @@
+/** Internal. Finds the nodes that do not answer this JVM, so that it sends them no calls. */
+@org.jspecify.annotations.NullMarked
+package io.swell.shared.probes;
