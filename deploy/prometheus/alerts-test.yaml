@@ -38,6 +38,21 @@ tests:
         exp_samples:
           - { labels: '{alertname="SwellNoController", job="live"}', value: 1 }
 
+  - name: one node is cut off from the controller
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live", instance="a"}', values: 1x10 }
+      - { series: 'swell_controller_absent_seconds{job="live", instance="a"}', values: 0x10 }
+      - { series: 'swell_controller_absent_seconds{job="live", instance="b"}', values: 0 12 0 0 0 30+60x5 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="SwellNodeWithoutController", job="live"}', value: 1 }
+
   - name: no node was ever scraped
     interval: 1m
     input_series: []

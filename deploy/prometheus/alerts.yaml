@@ -13,7 +13,16 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No node runs the controller, so nothing is scaled and no lost replica is replaced; requests continue.
-          description: Check that a majority of the nodes with the role controller runs, and start those that are missing.
+          description: Start the nodes with the role controller that are missing. They join the nodes that still run.
+
+      # Also for a node that is cut off from a controller that runs.
+      - alert: SwellNodeWithoutController
+        expr: max by (cluster, namespace, job) (swell_controller_absent_seconds) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: A node has had no controller for {{ $value | humanizeDuration }}. Its calls and jobs go on with the replicas that it knows, but nothing is scaled for it.
+          description: swell_controller_absent_seconds names the nodes. If these are all nodes, start a node with the role controller. Otherwise check their network.
 
       - alert: SwellTwoControllers
         expr: count by (cluster, namespace, job) (swell_controller_term) > 1

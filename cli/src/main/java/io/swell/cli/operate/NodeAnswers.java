@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.swell.shared.input.Json;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Reads a node's answers. Later versions may have additional fields. */
@@ -21,6 +22,12 @@ final class NodeAnswers {
     static OptionalInt secondsOld(String json) throws JsonProcessingException {
         JsonNode seconds = READER.readTree(json).path("secondsOld");
         return seconds.isInt() ? OptionalInt.of(seconds.intValue()) : OptionalInt.empty();
+    }
+
+    /** Since when the node has had no controller, and what still works; empty if it does not say. */
+    static Optional<String> withoutController(String json) throws JsonProcessingException {
+        return Optional.ofNullable(
+                READER.readTree(json).path("withoutController").textValue());
     }
 
     static String write(Object value) throws JsonProcessingException {

@@ -60,6 +60,7 @@ public final class NodeConnection {
             (json ? List.of(answer.stripTrailing()) : text).forEach(out::println);
             NodeAnswers.secondsOld(answer)
                     .ifPresent(age -> err.println("swell: no controller answers; this status is " + age + " s old"));
+            NodeAnswers.withoutController(answer).ifPresent(words -> err.println("swell: " + words));
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
         }
@@ -70,8 +71,10 @@ public final class NodeConnection {
         String answer = send("GET", "/deployments", "");
         try {
             if (NodeAnswers.secondsOld(answer).isPresent()) {
-                throw new NotDone(
-                        "no controller answers: wait for a fail-over, or start a node with the role controller");
+                throw new NotDone("no controller answers"
+                        + NodeAnswers.withoutController(answer)
+                                .map(words -> " (" + words + ")")
+                                .orElse("") + ": wait for a fail-over, or start a node with the role controller");
             }
             return NodeAnswers.read(answer, DeploymentsView.class);
         } catch (JsonProcessingException e) {

@@ -204,6 +204,6 @@ public final class ControllerClient {
     private <T> CompletionStage<T> order(Function<ActorRef<T>, ControllerCommand> order) {
         return AskPattern.ask(controller, order, timeout, system.scheduler())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Inquiry.isTimeout(failure) ? Inquiry.noAnswerWithin(timeout) : failure));
+                        Inquiry.isTimeout(failure) ? Inquiry.noAnswerWithin(timeout, system) : failure));
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
+import io.swell.handle.reports.ControllerAbsence;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class Inquiry {
         long askedNanos = System.nanoTime();
         Duration left = Duration.ofNanos(deadlineNanos - askedNanos);
         if (left.isNegative() || left.isZero()) {
-            return CompletableFuture.failedFuture(noAnswerWithin(timeout));
+            return CompletableFuture.failedFuture(noAnswerWithin(timeout, system));
         }
         Duration wait = left.compareTo(REPEAT_AFTER) < 0 ? left : REPEAT_AFTER;
         return AskPattern.ask(controller, question, wait, system.scheduler())
@@ -60,8 +61,10 @@ final class Inquiry {
         return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS));
     }
 
-    static TimeoutException noAnswerWithin(Duration timeout) {
-        return new TimeoutException("the controller did not answer within " + DurationText.of(timeout));
+    static TimeoutException noAnswerWithin(Duration timeout, ActorSystem<?> system) {
+        return new TimeoutException(ControllerAbsence.get(system)
+                .inWords()
+                .orElse("the controller did not answer within " + DurationText.of(timeout)));
     }
 
     static boolean isTimeout(Throwable failure) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.ErrorView;
 import io.swell.shared.input.Json;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Creates responses in JSON, one line each. */
 public final class JsonResponses {
@@ -20,9 +21,14 @@ public final class JsonResponses {
         return of(StatusCodes.OK, view);
     }
 
-    /** An earlier answer, with its age in the header {@code Age} and the field {@code secondsOld}. */
-    static HttpResponse old(Record view, Duration age) {
+    /**
+     * An earlier answer, with its age in the header {@code Age} and the field {@code secondsOld}.
+     *
+     * @param absence for the field {@code withoutController}
+     */
+    static HttpResponse old(Record view, Duration age, Optional<String> absence) {
         ObjectNode fields = Json.MAPPER.valueToTree(view);
+        absence.ifPresent(words -> fields.put("withoutController", words));
         return of(StatusCodes.OK, fields.put("secondsOld", age.toSeconds()))
                 .addHeader(RawHeader.create("Age", Long.toString(age.toSeconds())));
     }

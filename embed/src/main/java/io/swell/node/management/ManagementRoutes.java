@@ -12,6 +12,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.Allow;
 import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.swell.handle.reports.ControllerAbsence;
 import io.swell.node.management.access.Visitor;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
@@ -185,8 +186,8 @@ final class ManagementRoutes {
                 () -> controller
                         .last()
                         .all()
-                        .map(known ->
-                                JsonResponses.old(view(known.value(), List.of(), Optional.empty()), known.age())));
+                        .map(known -> JsonResponses.old(
+                                view(known.value(), List.of(), Optional.empty()), known.age(), absence())));
     }
 
     private DeploymentsView view(
@@ -206,7 +207,7 @@ final class ManagementRoutes {
                 () -> controller
                         .last()
                         .of(deployment)
-                        .map(known -> JsonResponses.old(DeploymentView.of(known.value()), known.age())));
+                        .map(known -> JsonResponses.old(DeploymentView.of(known.value()), known.age(), absence())));
     }
 
     /** Asks all nodes for their remembered requests, and the controller only whether the deployment exists. */
@@ -346,8 +347,15 @@ final class ManagementRoutes {
                 Inquiry.isTimeout(failure)
                         ? new Refusal(
                                 StatusCodes.SERVICE_UNAVAILABLE,
-                                "no controller answered within " + timeout + "; " + advice)
+                                "no controller answered within " + timeout + "; " + advice
+                                        + absence()
+                                                .map(words -> " (" + words + ")")
+                                                .orElse(""))
                         : failure));
+    }
+
+    private Optional<String> absence() {
+        return ControllerAbsence.get(system).inWords();
     }
 
     private static HttpResponse outcome(OrderAnswer answer) {

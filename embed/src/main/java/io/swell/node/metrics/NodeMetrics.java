@@ -14,6 +14,7 @@ import io.swell.controller.LocalController;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.reports.ControllerAbsence;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.id.DeploymentId;
@@ -88,6 +89,12 @@ public final class NodeMetrics implements Extension {
         isCounting = true;
         count(() -> Gauge.builder("swell.up", () -> 1)
                 .description("1 on every node, so that a cluster without a controller is seen.")
+                .register(registries));
+        count(() -> Gauge.builder(
+                        "swell.controller.absent",
+                        () -> ControllerAbsence.get(system).length().toSeconds())
+                .baseUnit("seconds")
+                .description("For how long no controller has answered this node; 0 while one does.")
                 .register(registries));
     }
 

@@ -87,6 +87,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     private final Map<HandleId, RegisterHandle> handles = new HashMap<>();
     private final ProcessReports reports;
     private final LoadSampler sampler;
+    private final ControllerAbsence absence;
 
     /**
      * The pusher of a process.
@@ -123,6 +124,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
         this.directory = directory;
         this.nanoTime = nanoTime;
         this.timer = timer;
+        this.absence = ControllerAbsence.get(context.getSystem());
         long nowNanos = nanoTime.getAsLong();
         this.reports = new ProcessReports(
                 process, settings, nowNanos + (long) (settings.interval().toNanos() * jitter));
@@ -173,11 +175,13 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     }
 
     private Behavior<PusherCommand> onReportAcknowledged(PusherCommand.ReportAcknowledged message) {
+        absence.reportAnswered();
         return pushIfDue(reports.acknowledged(
                 message.term(), message.sequence(), message.nextInterval(), message.takesNewNumbers()));
     }
 
     private Behavior<PusherCommand> onSnapshotNeeded(PusherCommand.SnapshotNeeded message) {
+        absence.reportAnswered();
         return pushIfDue(reports.snapshotNeeded(message.term(), message.sequence(), message.nextInterval()));
     }
 
@@ -215,6 +219,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     private Behavior<PusherCommand> pushIfDue() {
         long nowNanos = nanoTime.getAsLong();
         if (reports.dueNanos() - nowNanos <= 0) {
+            absence.reportSent();
             for (MetricsReport part : reports.collect(nowNanos)) {
                 controller.tell(new PushMetrics(part, getContext().getSelf(), directory));
             }

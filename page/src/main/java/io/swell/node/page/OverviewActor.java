@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.swell.node.page.view.HeaderView;
 import io.swell.node.page.view.RowView;
 import io.swell.shared.input.Json;
 import java.time.Duration;
@@ -135,8 +136,9 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
         version++;
         if (overview != null) {
             take(overview);
-        } else if (latest != null) {
-            header = json(latest.header().away(reason(fetched.failure())));
+        } else {
+            HeaderView known = latest == null ? HeaderView.WITHOUT_DATA : latest.header();
+            header = json(known.away(reason(fetched.failure())));
         }
         Map<Long, News> bySince = new HashMap<>();
         waiting.forEach(asked -> asked.replyTo().tell(bySince.computeIfAbsent(asked.since(), this::news)));

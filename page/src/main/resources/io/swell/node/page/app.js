@@ -17,6 +17,7 @@ import { nodes } from "./nodes.js";
 
 const main = /** @type {HTMLElement} */ (document.getElementById("main"));
 const connection = /** @type {HTMLElement} */ (document.getElementById("connection"));
+const absence = /** @type {HTMLElement} */ (document.getElementById("absence"));
 
 /** @type {View | null} */
 let view = null;
@@ -84,6 +85,8 @@ function tellAge(state, seconds, why) {
   const isOld = state !== "live" || away !== null;
   document.body.classList.toggle("old", isOld && header !== null);
   connection.className = state === "lost" ? "bad" : isOld ? "warn" : "good";
+  absence.hidden = !away || state === "lost";
+  say(absence, away ? `${away[0].toUpperCase()}${away.slice(1)}.` : "");
   if (why) {
     say(connection, why);
   } else if (state === "lost") {
@@ -91,7 +94,7 @@ function tellAge(state, seconds, why) {
   } else if (header === null) {
     say(connection, "Waiting for the controller");
   } else if (away) {
-    say(connection, `No controller answers; this is from ${clock(header.at / 1000)}`);
+    say(connection, header.at > 0 ? `No controller answers; this is from ${clock(header.at / 1000)}` : "No controller answers");
   } else if (state === "old") {
     say(connection, `Last update ${duration(seconds)} ago`);
   } else {

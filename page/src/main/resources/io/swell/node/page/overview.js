@@ -239,7 +239,7 @@ export function overview() {
 
   /** @param {import("./types.js").News} news */
   function show(news) {
-    if (!news.header) {
+    if (!news.header?.at) {
       return;
     }
     numbers.show(news.header);

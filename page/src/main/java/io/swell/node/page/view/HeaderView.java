@@ -6,11 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data in the live page's header: how fresh it is, and the cluster in a few numbers. Times are milliseconds since 1970.
  *
- * @param at when the node received the data
+ * @param at when the node received the data; 0 if it has none
  * @param away why the data is old; null while the controller answers
  * @param cluster null where only one deployment was asked for
  */
 public record HeaderView(long at, @Nullable String away, Controller controller, @Nullable Cluster cluster) {
+
+    /** Of a node to which no controller has answered yet. */
+    public static final HeaderView WITHOUT_DATA = new HeaderView(0, null, new Controller("", 0), null);
 
     /**
      * Where the controller runs.
