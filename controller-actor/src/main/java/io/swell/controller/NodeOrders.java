@@ -4,8 +4,10 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Down;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.controller.nodes.machines.NodeCommand;
@@ -86,12 +88,27 @@ final class NodeOrders {
         scaler.planner().suspend(gate.doubt(), nowMicros);
         List<NodeCommand> commands = scaler.plan(nowMicros);
         commands.forEach(this::send);
+        scaler.planner().takeEnded().forEach(this::remove);
         if (!commands.isEmpty()) {
             scaler.planner().troubles().forEach((pool, troubles) -> warn(pool, troubles, nowMicros));
         }
         if (nowMicros - savedMicros >= SAVE_MICROS) {
             savedMicros = nowMicros;
             save();
+        }
+    }
+
+    /** Its replicas are replaced now. The removal from the cluster takes seconds, and longer if other nodes are unreachable. */
+    private void remove(ProcessId ended) {
+        Cluster cluster = Cluster.get(system);
+        for (Member member : cluster.state().getMembers()) {
+            if (ClusterWatch.processOf(member.uniqueAddress()).equals(ended)) {
+                log.info(
+                        "Removing a node from the cluster, since its provider reports that it has ended. node={}",
+                        ended.address());
+                cluster.manager().tell(new Down(member.address()));
+                controller.tell(new ClusterWatch.ProcessGone(ended));
+            }
         }
     }
 

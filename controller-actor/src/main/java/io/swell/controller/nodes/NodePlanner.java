@@ -146,6 +146,13 @@ public final class NodePlanner implements NodeSupply {
         requireNonNull(pools.get(answer.pool())).line.answered(answer, now);
     }
 
+    /** The members that providers have proved to have ended since the last call. */
+    public List<ProcessId> takeEnded() {
+        return pools.values().stream()
+                .flatMap(pool -> pool.roster.takeEnded().stream())
+                .toList();
+    }
+
     List<NodeListing.Exit> takeCrashes(String pool) {
         return requireNonNull(pools.get(pool)).roster.takeCrashes();
     }

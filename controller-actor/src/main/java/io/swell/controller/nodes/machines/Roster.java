@@ -5,10 +5,12 @@ import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.OpenOrders.Order;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.input.ShortText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +38,9 @@ public final class Roster {
 
     /** A node that ends by itself sooner after it has joined counts as a failed start. */
     private static final long STABLE_MICROS = Times.MINUTE;
+
+    /** A process that the provider reports as ended is unreachable within this time. Otherwise the report was of an earlier one. */
+    private static final long CONFIRMATION_MICROS = 15 * Times.SECOND;
 
     private static final int LONGEST_PROBLEM = 300;
 
@@ -203,6 +208,11 @@ public final class Roster {
 
     private final List<FailedStart> failedStarts = new ArrayList<>();
     private final List<NodeListing.Exit> crashes = new ArrayList<>();
+
+    /** Members whose exit the provider has reported, or whose machine it no longer lists, and since when. */
+    private final Map<ProcessId, Long> reportedEnded = new HashMap<>();
+
+    private final Set<ProcessId> ended = new HashSet<>();
     private Set<NodeListing.Exit> knownExits = Set.of();
 
     private long timeoutMicros;
@@ -230,7 +240,7 @@ public final class Roster {
     void listed(NodeListing listing, long now) {
         Map<String, NodeListing.Node> present = new HashMap<>();
         listing.nodes().forEach(node -> present.put(node.id(), node));
-        noteExits(listing);
+        noteExits(listing, present.keySet(), now);
         Entry vanished = null;
         for (Entry entry : List.copyOf(entries.values())) {
             NodeListing.Node node = present.get(entry.id());
@@ -240,6 +250,9 @@ public final class Roster {
             }
             if (node == null) {
                 lost(entry, now);
+                if (entry.host != null) {
+                    reportedEnded.put(entry.host.process(), now);
+                }
                 entries.remove(entry.id());
             }
         }
@@ -260,9 +273,15 @@ public final class Roster {
     }
 
     /** The exits in the first listing may be of any age, and are passed over. */
-    private void noteExits(NodeListing listing) {
+    private void noteExits(NodeListing listing, Set<String> listed, long now) {
         for (NodeListing.Exit exit : listing.exits()) {
             Entry entry = entries.get(exit.node());
+            HostState host = entry == null || knownExits.contains(exit) ? null : entry.host;
+            if (host != null && !listed.contains(exit.node()) && host.phase() != Phase.LEAVING) {
+                ended.add(host.process()); // no later process can have its id
+            } else if (host != null) {
+                reportedEnded.put(host.process(), now);
+            }
             if (entry != null && entry.stage != Stage.ORDERED && exit.isCrash() && !knownExits.contains(exit)) {
                 entry.crashedWithReplicas |=
                         entry.host != null && !entry.host.replicas().isEmpty();
@@ -276,6 +295,13 @@ public final class Roster {
     public List<NodeListing.Exit> takeCrashes() {
         List<NodeListing.Exit> taken = List.copyOf(crashes);
         crashes.clear();
+        return taken;
+    }
+
+    /** The members that the provider has proved to have ended since the last call. The cluster need not wait for them. */
+    public Set<ProcessId> takeEnded() {
+        Set<ProcessId> taken = Set.copyOf(ended);
+        ended.clear();
         return taken;
     }
 
@@ -299,6 +325,12 @@ public final class Roster {
 
     /** Takes in the hosts that name this pool, and returns those that this controller ordered and that have just joined. */
     List<HostState> observe(List<HostState> hosts, long now) {
+        reportedEnded.values().removeIf(since -> now - since > CONFIRMATION_MICROS);
+        for (HostState host : hosts) {
+            if (!host.reachable() && reportedEnded.remove(host.process()) != null) {
+                ended.add(host.process());
+            }
+        }
         Map<String, HostState> byId = new HashMap<>();
         // After a restart in place there are two processes for a while; the one that may get replicas counts.
         hosts.forEach(host -> byId.merge(host.node().id(), host, (one, other) -> isAlive(other) ? other : one));
