@@ -23,6 +23,9 @@ public final class ControllerSingleton {
     /** Processes with this role may host the controller. */
     public static final String ROLE = "controller";
 
+    /** Akka derives the paths of the singleton's actors from it. */
+    public static final String NAME = "controller";
+
     /**
      * Time between the removal of the old controller's node and the start of the new controller. The old one need not
      * have ended: its term is lower, so its orders are refused. 0 would mean Akka's own margin of many seconds.
@@ -49,7 +52,7 @@ public final class ControllerSingleton {
                         ControllerActor.create(settings, System::nanoTime, RandomGenerator.getDefault()))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.2));
         return ClusterSingleton.get(system)
-                .init(SingletonActor.of(controller, "controller")
+                .init(SingletonActor.of(controller, NAME)
                         .withProps(DispatcherSelector.fromConfig(
                                 settings.controller().dispatcher()))
                         .withSettings(ClusterSingletonSettings.create(system)

@@ -1,11 +1,18 @@
 package io.swell.node;
 
+import akka.actor.ActorRef;
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
+import akka.remote.artery.QuarantinedEvent;
+import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import com.typesafe.config.Config;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigProblem;
@@ -25,6 +32,9 @@ public final class Joining {
     /** Akka's Cluster Bootstrap waits until it finds no further nodes before it forms a cluster. */
     private static final Duration WARNING_DELAY_WITH_DISCOVERY = Duration.ofSeconds(30);
 
+    /** Time to join through another node. */
+    private static final Duration AFTER_QUARANTINE = Duration.ofMinutes(1);
+
     private static final String BOOTSTRAP = "akka.management.cluster.bootstrap.ClusterBootstrap";
 
     private Joining() {}
@@ -33,7 +43,7 @@ public final class Joining {
     public static void loopbackNode(ActorSystem<?> system) {
         Cluster cluster = Cluster.get(system);
         Address address = cluster.selfMember().address();
-        if (isToJoinItself(system)
+        if (isToJoinItself(system.settings().config())
                 && isOutside(cluster)
                 && ManagementSettings.isLoopback(address.getHost().orElse(""))) {
             cluster.manager().tell(Join.create(address));
@@ -74,17 +84,15 @@ public final class Joining {
     }
 
     /** Whether the configuration lets the node form a cluster by itself, and gives it no seed nodes and no discovery. */
-    static boolean isToJoinItself(ActorSystem<?> system) {
-        return ClusterSettings.fromConfig(system.settings().config()).joinsItself()
-                && !hasSeeds(system)
-                && !hasDiscovery(system);
+    public static boolean isToJoinItself(Config config) {
+        return ClusterSettings.fromConfig(config).joinsItself() && !hasSeeds(config) && !hasDiscovery(config);
     }
 
     /**
      * Logs a warning if the node is in no cluster after a while: until then it runs no replicas and answers no calls.
      */
     static void warnIfOutside(ActorSystem<?> system) {
-        Duration delay = hasDiscovery(system) ? WARNING_DELAY_WITH_DISCOVERY : WARNING_DELAY;
+        Duration delay = hasDiscovery(system.settings().config()) ? WARNING_DELAY_WITH_DISCOVERY : WARNING_DELAY;
         system.scheduler()
                 .scheduleOnce(
                         delay,
@@ -100,6 +108,30 @@ public final class Joining {
                         system.executionContext());
     }
 
+    /**
+     * Ends a node that a quarantine keeps from joining, so that its supervisor restarts it. Akka quarantines a connection if its handshake
+     * times out just as the other node starts, and only a new process ends that.
+     */
+    static void exitIfQuarantined(ActorSystem<?> system) {
+        Runnable check = () -> {
+            Cluster cluster = Cluster.get(system);
+            if (!cluster.isTerminated() && isOutside(cluster)) {
+                LOG.warn(
+                        "This node exits, since Akka has quarantined its connection to another node before it could join.");
+                CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+            }
+        };
+        ActorRef watch = Adapter.toClassic(system.systemActorOf(
+                Behaviors.receiveMessage(quarantine -> {
+                    system.scheduler().scheduleOnce(AFTER_QUARANTINE, check, system.executionContext());
+                    return Behaviors.stopped();
+                }),
+                "swell-quarantine-watch",
+                Props.empty()));
+        system.classicSystem().eventStream().subscribe(watch, QuarantinedEvent.class);
+        system.classicSystem().eventStream().subscribe(watch, ThisActorSystemQuarantinedEvent.class);
+    }
+
     /** Whether this node is in no cluster yet, and has the other one as a seed node. */
     static boolean waitsFor(ActorSystem<?> system, Address other) {
         return isOutside(Cluster.get(system))
@@ -110,10 +142,10 @@ public final class Joining {
     }
 
     private static String reason(ActorSystem<?> system) {
-        if (hasSeeds(system)) {
+        if (hasSeeds(system.settings().config())) {
             return "no node of akka.cluster.seed-nodes has admitted it";
         }
-        return hasDiscovery(system)
+        return hasDiscovery(system.settings().config())
                 ? "discovery has found neither a cluster nor enough nodes to form one; set the level of the"
                         + " logger akka.management to INFO to see what it finds"
                 : "set akka.cluster.seed-nodes, join a cluster in the program, or set swell.cluster.join-itself = true to run"
@@ -121,15 +153,12 @@ public final class Joining {
     }
 
     /** Compares the name of the extension, since its library is optional. */
-    private static boolean hasDiscovery(ActorSystem<?> system) {
-        return system.settings().config().getStringList("akka.extensions").contains(BOOTSTRAP);
+    private static boolean hasDiscovery(Config config) {
+        return config.getStringList("akka.extensions").contains(BOOTSTRAP);
     }
 
-    private static boolean hasSeeds(ActorSystem<?> system) {
-        return !system.settings()
-                .config()
-                .getStringList("akka.cluster.seed-nodes")
-                .isEmpty();
+    private static boolean hasSeeds(Config config) {
+        return !config.getStringList("akka.cluster.seed-nodes").isEmpty();
     }
 
     /** A node that has joined no cluster counts as removed. */

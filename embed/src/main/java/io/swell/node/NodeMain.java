@@ -40,8 +40,8 @@ public final class NodeMain {
     /**
      * The configuration of a node. System properties override the file of {@link #PLATFORM_CONFIG}, which overrides the operator's
      * configuration, which overrides {@code
-     * swell-node.conf} and the defaults of libraries. Unless they are set, the times after which Akka removes lost
-     * nodes follow from {@code swell.cluster.size}, and the time that a node may take to leave from {@link
+     * swell-node.conf} and the defaults of libraries. Unless they are set, the times of Akka's split brain
+     * resolver follow from {@code swell.cluster.size}, and the time that a node may take to leave from {@link
      * LeavingTime}.
      *
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell.cluster} is wrong
@@ -86,7 +86,7 @@ public final class NodeMain {
     public static ActorSystem<Void> start(Config config) {
         ActorSystem<Void> system = createSystem(SYSTEM_NAME, config);
         Swell.get(system);
-        if (Joining.isToJoinItself(system)) {
+        if (Joining.isToJoinItself(config)) {
             Cluster cluster = Cluster.get(system);
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
         }

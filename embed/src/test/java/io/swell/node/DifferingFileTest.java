@@ -51,17 +51,6 @@ class DifferingFileTest {
     }
 
     @Test
-    void theStatusNamesTheNodeWithoutWhichTheOtherEnds() {
-        int lower = Math.min(
-                first.system().address().getPort().orElseThrow(),
-                second.system().address().getPort().orElseThrow());
-
-        second.await(
-                "/deployments",
-                answer -> answer.body().path("indispensableNodes").toString().equals("[\"127.0.0.1:" + lower + "\"]"));
-    }
-
-    @Test
     void aCallOfADeploymentThatOnlyTheCallersNodeDeclaresSaysSo() {
         var billing = second.swell().handle("billing", String.class, String.class);
 

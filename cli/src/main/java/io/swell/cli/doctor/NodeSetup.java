@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.node.Joining;
 import io.swell.node.LeavingTime;
 import io.swell.node.NodeMain;
+import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.LateTermination;
 import io.swell.shared.config.ClusterSettings;
@@ -171,6 +172,14 @@ public record NodeSetup(Config config, Optional<String> system) {
             findings.add("seed nodes on other machines cannot reach this node at " + host + ": set " + HOSTNAME
                     + ", or --host of swell node");
         }
+        if (seeds.isEmpty()
+                && !ManagementSettings.isLoopback(host)
+                && roles().contains("controller")
+                && Joining.isToJoinItself(config)) {
+            findings.add(
+                    "after a restart, this node would form a second cluster instead of joining the nodes that still run: list it in its own "
+                            + SEEDS);
+        }
         return findings;
     }
 
@@ -188,7 +197,7 @@ public record NodeSetup(Config config, Optional<String> system) {
     private List<String> poolFindings() {
         int most = pools().stream().mapToInt(NodePoolConfig::maxNodes).sum();
         int size = most == 0 ? 1 : ClusterSettings.fromConfig(config).size();
-        return most < size
+        return most < size || SwellDowningProvider.isPatient(config)
                 ? List.of()
                 : List.of("the pools may add " + most
                         + " nodes to the others, but the times for removing lost nodes suit " + size
@@ -208,9 +217,8 @@ public record NodeSetup(Config config, Optional<String> system) {
                                 "akka.cluster.roles has " + role + ", which Swell does not use: add " + nearest))
                 .toList();
         return misspelt.isEmpty() && missing.equals(ROLES)
-                ? List.of(
-                        "akka.cluster.roles has no role of Swell: add controller on at least three nodes, replica where"
-                                + " handlers may run, handle where they are called")
+                ? List.of("akka.cluster.roles has no role of Swell: add controller on one node or three, replica where"
+                        + " handlers may run, handle where they are called")
                 : misspelt;
     }
 }

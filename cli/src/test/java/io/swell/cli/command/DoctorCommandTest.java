@@ -85,6 +85,7 @@ class DoctorCommandTest {
             akka.cluster.seed-nodes = ["127.0.0.1:1"]                       | must be such as akka://swell@HOST:PORT
             akka.cluster.seed-nodes = ["akka://swell@node1.invalid:1"]      | set akka.remote.artery.canonical.hostname
             akka.cluster.roles = [controller, replicas]                     | has replicas, which Swell does not use: add replica
+            akka.remote.artery { canonical.hostname = node1, bind.hostname = "127.0.0.1" } | list it in its own akka.cluster.seed-nodes
             akka.cluster.roles = [backend]                                  | has no role of Swell
             swell { http { enabled = true, port = 0 }, deployments.a {} }   | add http = true
             akka.cluster.downing-provider-class = ""                        | a lost node is never removed

@@ -123,6 +123,11 @@ class UserClassesTest {
                 "swell.deployments.paint.resources.gpu = 1\nswell.node-pools.gpu { resources { cpu = 2, gpu = 1 }, max-nodes = 8, provider = ";
 
         assertThat(swell("", "check", config(pool + "external }"))).isEqualTo(ExitCode.OK);
+        assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
+
+        String akkasResolver = "akka.cluster.split-brain-resolver.keep-majority.role = controller\n";
+        assertThat(swell("", "check", config(akkasResolver + pool + "external }")))
+                .isEqualTo(ExitCode.OK);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .isEqualTo(
                         "note: the pools may add 8 nodes to the others, but the times for removing lost nodes suit 5 in all: raise swell.cluster.size\n");

@@ -73,15 +73,7 @@ class LivePageIT {
                 "swell.deployments.broken.handler",
                 Broken.class.getName(),
                 "swell.cluster.state-folder",
-                folder.resolve("state").toString(),
-                "akka.cluster.split-brain-resolver.stable-after",
-                "3s",
-                "akka.cluster.split-brain-resolver.down-all-when-unstable",
-                "60s",
-                "akka.cluster.down-removal-margin",
-                "1s",
-                "akka.cluster.failure-detector.acceptable-heartbeat-pause",
-                "12s"));
+                folder.resolve("state").toString()));
         DemoOptions options =
                 new DemoOptions(SECONDS, 3, Optional.of(trace()), Map.of(), 1, Optional.empty(), Optional.empty());
         first = member(options, 0);

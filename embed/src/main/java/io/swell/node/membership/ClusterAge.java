@@ -4,8 +4,7 @@ package io.swell.node.membership;
  * Breaks the tie between two clusters with the same seed nodes when neither has the {@link Quorum}: the younger cluster gives up. Both
  * compute the same, since the time at which a cluster was formed does not change, unlike its size.
  *
- * <p>A cluster without a node that can run the controller is younger than all others, and stays so. One that was formed by
- * version 0.1 is older than all others, since its nodes do not give up.
+ * <p>A cluster without a reachable controller node counts as younger than all others.
  *
  * <p>The larger cluster would be the better one to keep, but as nodes leave, both could find themselves smaller, or
  * neither. Its nodes end, since an Akka member cannot change its cluster without a new actor system.

@@ -1,18 +1,23 @@
 package io.swell.node.membership;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import io.swell.controller.pools.PoolGate;
+import io.swell.node.membership.Downing.Voters;
 import io.swell.node.remoting.MovedHosts;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +38,20 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
         /** Null in a system that Swell refuses. */
         private final @Nullable ActorRef<SeedCommand> actor;
 
-        private Started(@Nullable ActorRef<SeedCommand> actor) {
+        private final Supplier<Voters<Address>> voters;
+
+        private Started(@Nullable ActorRef<SeedCommand> actor, Supplier<Voters<Address>> voters) {
             this.actor = actor;
+            this.voters = voters;
+        }
+
+        Voters<Address> voters() {
+            return voters.get();
+        }
+
+        /** Asks the process at that address whether it is in a cluster. */
+        void ask(Address node, ActorRef<SeedCommand> replyTo) {
+            Objects.requireNonNull(actor).tell(new SeedNodes.AskFor(node, replyTo));
         }
 
         /**
@@ -60,8 +77,9 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
 
     @Override
     public Started createExtension(ActorSystem<?> system) {
+        AtomicReference<Voters<Address>> voters = new AtomicReference<>(new Voters<>(Set.of(), false));
         if (!system.classicSystem().settings().HasCluster()) {
-            return new Started(null); // Swell refuses such a system in one line
+            return new Started(null, voters::get); // Swell refuses such a system in one line
         }
         try {
             SeedNodes.Settings settings =
@@ -70,10 +88,12 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
                 MovedHosts.watch(system);
             }
             PoolGate.get(system).guardWith(() -> VoterWatch.UNCONFIRMED); // until the actor has started
-            return new Started(system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty()));
+            return new Started(
+                    system.systemActorOf(SeedNodes.create(settings, voters::set), SeedNodes.NAME, Props.empty()),
+                    voters::get);
         } catch (InvalidConfiguration e) {
             LOG.debug("Swell refuses this configuration when it starts.", e);
-            return new Started(null);
+            return new Started(null, voters::get);
         }
     }
 }

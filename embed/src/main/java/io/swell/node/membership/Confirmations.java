@@ -15,8 +15,11 @@ import java.util.Set;
  */
 final class Confirmations<N> {
 
-    /** Below the shortest fail-over, so that the proof of a removed controller has lapsed when its successor begins. */
-    static final long HOLDS_MILLIS = 10_000;
+    /**
+     * The proof of a controller that is cut off must have lapsed when its node is downed. With the shipped settings, that takes at least 2 s to
+     * notice it and 7 s of refused connections.
+     */
+    static final long HOLDS_MILLIS = 9_000;
 
     private static final long ASK_EVERY_MILLIS = 2_000;
 

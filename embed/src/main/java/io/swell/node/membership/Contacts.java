@@ -1,10 +1,13 @@
 package io.swell.node.membership;
 
 import akka.actor.Address;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import io.swell.node.membership.Founding.Contact;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +25,10 @@ final class Contacts {
 
     private Contacts() {}
 
+    static Executor executor(ActorSystem<?> system) {
+        return system.dispatchers().lookup(DispatcherSelector.blocking());
+    }
+
     /** Tries all at once. A node that accepts the connection is {@link Contact#SILENT}. */
     static CompletableFuture<Map<Address, Contact>> probe(Set<Address> nodes, Executor blocking) {
         Map<Address, CompletableFuture<Contact>> attempts = nodes.stream()
@@ -34,7 +41,7 @@ final class Contacts {
     }
 
     private static Contact connect(Address node) {
-        try (Socket socket = new Socket()) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(
                             node.getHost().orElseThrow(), node.getPort().orElseThrow()),

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>No node is in a cluster. One that accepts connections but does not answer is busy or frozen, so it may be in one.
+ *   <li>No other node has asked for it for some seconds. Nodes whose seed nodes have all gone ask for them every second.
  *   <li>Of the voters of this node's last cluster, at most half may still run: more would have kept it alive.
  *   <li>A seed node other than the first needs a majority of them, so that two parts of a network cannot both form one.
  * </ul>
@@ -77,7 +78,7 @@ final class Founding<N> {
     /**
      * Whether to form a cluster now. To be called regularly while the node is in none.
      *
-     * @param others all other seed nodes and former voters
+     * @param others all other seed nodes and former voters, and a member of a cluster that has asked for this node
      */
     boolean isDue(Map<N, Contact> others, long nowMillis) {
         if (!mayForm(others)) {
@@ -86,9 +87,6 @@ final class Founding<N> {
         }
         sinceMillis = Math.min(sinceMillis, nowMillis);
         boolean isFirst = seeds.get(0).equals(self);
-        if (isFirst && others.values().stream().allMatch(Contact.OUTSIDE::equals)) {
-            return true;
-        }
         Duration wait = isFirst ? patience.first : patience.other;
         if (others.containsValue(Contact.SILENT)) {
             wait = patience.silent;

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * Finds the nodes whose crash would make the split brain resolver stop all other nodes too. It knows Swell's resolver and Akka's; with
- * another downing provider it finds none.
+ * Finds the nodes whose crash would make Akka's split brain resolver stop all other nodes too. With Swell's resolver there are none, and
+ * of another downing provider nothing is known.
  */
 public final class IndispensableNodes {
 
@@ -42,34 +42,27 @@ public final class IndispensableNodes {
     /** @param members in order of address */
     static List<Member> among(List<Member> members, Config config) {
         String provider = config.getString("akka.cluster.downing-provider-class");
-        boolean isOwn = provider.equals(SwellDowningProvider.class.getName());
-        if (members.size() < 2 || !(isOwn || provider.equals(SplitBrainResolverProvider.class.getName()))) {
+        boolean isAkkas = SwellDowningProvider.isConfigured(config)
+                ? !SwellDowningProvider.isPatient(config)
+                : provider.equals(SplitBrainResolverProvider.class.getName());
+        if (members.size() < 2 || !isAkkas) {
             return List.of();
         }
         Config resolver = config.getConfig(RESOLVER);
         String strategy = resolver.getString("active-strategy");
-        String role = isOwn ? SwellDowningProvider.role(config) : SwellDowningProvider.configuredRole(config);
+        String role = SwellDowningProvider.configuredRole(config);
         List<Member> withRole =
                 members.stream().filter(member -> member.hasRole(role)).toList();
-        if (isOwn && withRole.size() == 1) {
-            return withRole; // with any strategy, a side without voters ends
-        }
+
         List<Member> voters = withRole.isEmpty() ? members : withRole;
         return switch (strategy) {
-            case "keep-majority" -> {
-                // At a tie the lower address wins, but Swell's resolver first counts the other members.
-                boolean isTie = voters.size() == 2 && (!isOwn || members.size() == 2);
-                yield voters.size() == 1 || isTie ? List.of(voters.get(0)) : List.of();
-            }
+            case "keep-majority" ->
+                voters.size() <= 2 ? List.of(voters.get(0)) : List.of(); // the lower address wins a tie
             case "keep-oldest" ->
                 voters.size() > 2 && resolver.getBoolean("keep-oldest.down-if-alone")
                         ? List.of()
                         : voters.stream().sorted(Member.ageOrdering()).limit(1).toList();
-            case "static-quorum" -> {
-                int quorum = resolver.getInt("static-quorum.quorum-size");
-                List<Member> counted = isOwn && voters.size() < quorum ? members : voters;
-                yield counted.size() <= quorum ? counted : List.of();
-            }
+            case "static-quorum" -> voters.size() <= resolver.getInt("static-quorum.quorum-size") ? voters : List.of();
             case "down-all" -> voters;
             default -> List.of();
         };

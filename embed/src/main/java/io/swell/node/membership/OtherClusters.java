@@ -1,6 +1,7 @@
 package io.swell.node.membership;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.SeedCommand.Standing;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -19,16 +20,30 @@ final class OtherClusters {
      * A cluster, as one of its nodes describes it.
      *
      * @param founded see {@link ClusterAge}
-     * @param hasMajority see {@link Quorum}; empty from a node of version 0.3, which decides by age alone
+     * @param hasMajority see {@link Quorum}
+     * @param isBare whether it has only controller nodes without replicas
      */
-    record Side(int members, long founded, Optional<Boolean> hasMajority) {
+    record Side(int members, long founded, boolean hasMajority, boolean isBare) {
+
+        static Side of(int members, long founded, Optional<Standing> standing) {
+            return new Side(
+                    members,
+                    founded,
+                    standing.map(Standing::hasMajority).orElse(false),
+                    standing.map(Standing::isBare).orElse(false));
+        }
 
         /** The cluster with the majority stays, since the pools' machines work for it. If neither has it, the older one stays. */
         boolean givesUpFor(Side other) {
-            if (hasMajority.isPresent() && other.hasMajority.isPresent() && !hasMajority.equals(other.hasMajority)) {
-                return other.hasMajority.get();
+            if (isAwaitedBy(other) || other.isAwaitedBy(this)) {
+                return isAwaitedBy(other);
             }
-            return ClusterAge.givesUp(founded, other.founded);
+            return hasMajority != other.hasMajority ? other.hasMajority : ClusterAge.givesUp(founded, other.founded);
+        }
+
+        /** Whether these are controller nodes that have missed the survivors of their old cluster, which still do all the work. */
+        boolean isAwaitedBy(Side other) {
+            return isBare && founded != ClusterAge.WITHOUT_CONTROLLER && other.founded == ClusterAge.WITHOUT_CONTROLLER;
         }
     }
 
@@ -54,7 +69,7 @@ final class OtherClusters {
         if (oneGivesUp && here.givesUpFor(there)) {
             hasGivenUp = true;
             LOG.warn(
-                    "Two clusters where one should be: this node's has fewer of the controller nodes or is younger, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
+                    "Two clusters where one should be: this node's has fewer of the controller nodes, is younger, or has no other nodes, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
                     other.address(),
                     there.members(),
                     here.members());

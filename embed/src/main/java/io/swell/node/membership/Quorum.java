@@ -29,6 +29,7 @@ final class Quorum<N> {
     private final Set<N> remembered;
     private final Set<N> lost;
     private Set<N> present = Set.of();
+    private Set<N> downed = Set.of();
     private boolean wasRemoved;
 
     Quorum(N self, List<N> seeds, LastCluster<N> last) {
@@ -40,7 +41,7 @@ final class Quorum<N> {
     }
 
     /**
-     * Takes in the members of this node's cluster, without those that are leaving it or are being removed.
+     * Takes in the members of this node's cluster, without those that are still joining, are leaving or are being removed.
      *
      * @param controllers those with the role
      * @param others those without it
@@ -60,9 +61,17 @@ final class Quorum<N> {
         }
     }
 
+    /**
+     * Notes the controller nodes that are downed and not yet removed. They stay voters until then: a node that is cut off may down
+     * another one, but cannot remove it.
+     */
+    void awaitsRemovalOf(Set<N> controllers) {
+        downed = Set.copyOf(controllers);
+    }
+
     /** An older member has a majority. What this node remembers from before it joined is out of date. */
     void rememberPresent() {
-        remembered.clear();
+        remembered.retainAll(downed);
         remembered.addAll(present);
     }
 

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.Map;
 
-/** How long Akka waits before it removes lost nodes, by the size of the cluster. */
+/** The times of Akka's split brain resolver, by the size of the cluster. They also protect a program's own singletons and shards. */
 public final class RemovalTimes {
 
     private static final long SHORTEST_MILLIS = 3_000;

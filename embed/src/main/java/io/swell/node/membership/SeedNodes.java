@@ -7,26 +7,27 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.ClusterEvent.MemberEvent;
+import akka.cluster.ClusterEvent.ReachabilityEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
-import akka.cluster.typed.GetCurrentState;
+import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
 import com.typesafe.config.Config;
 import io.swell.controller.ControllerHosts;
 import io.swell.controller.ControllerSingleton;
+import io.swell.controller.pools.PlatformHosts;
 import io.swell.controller.saved.SavedState;
+import io.swell.node.membership.Downing.Voters;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.node.membership.OtherClusters.Side;
 import io.swell.shared.config.ClusterSettings;
@@ -36,9 +37,11 @@ import io.swell.shared.protocol.SeedCommand;
 import io.swell.shared.protocol.SeedCommand.AskCluster;
 import io.swell.shared.protocol.SeedCommand.Standing;
 import io.swell.shared.protocol.SeedCommand.TellCluster;
+import io.swell.shared.protocol.SeedCommand.TellRemoved;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +50,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +63,9 @@ import org.slf4j.LoggerFactory;
  * it. Once it is in one, it asks the seed nodes outside it for their cluster, and ends if {@link OtherClusters} says so. It also asks the
  * members whose answers {@link VoterWatch} needs.
  *
+ * <p>A cluster may outlive all its seed nodes. Its members then ask for them every second, and a seed node that starts joins through the
+ * member that has asked.
+ *
  * <p>In an Akka cluster without {@link SwellDowningProvider}, which is not Swell's own, the first seed node follows Akka's rule,
  * and two clusters only cause a warning.
  */
@@ -66,6 +74,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(SeedNodes.class);
     static final String NAME = "swell-seed-nodes";
     private static final Duration WHILE_JOINING = Duration.ofSeconds(1);
+    static final Duration UNTIL_SEEN = Duration.ofMillis(50);
     private static final Duration WHILE_PROVING = Duration.ofSeconds(1);
 
     /** A node that has not answered for so long is silent. */
@@ -78,7 +87,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
 
     private static final int MEMBERS_ASKED = 3;
     private static final Set<MemberStatus> MEMBERS =
-            Set.of(MemberStatus.weaklyUp(), MemberStatus.up(), MemberStatus.leaving());
+            Set.of(MemberStatus.joining(), MemberStatus.weaklyUp(), MemberStatus.up(), MemberStatus.leaving());
     private static final Set<MemberStatus> ENDING =
             Set.of(MemberStatus.exiting(), MemberStatus.down(), MemberStatus.removed());
 
@@ -93,7 +102,17 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private final Map<String, Answer> answers = new HashMap<>();
     private final OtherClusters otherClusters;
 
+    /** Members that do not know this node. */
+    private final Sightings<ProcessId> unaware;
+
     private Founding<Address> founding;
+
+    /** A member of a cluster without seed nodes that has asked for this node. */
+    private @Nullable Address survivor;
+
+    /** The member through which this one tries to join. */
+    private @Nullable Address joinsThrough;
+
     private long founded = ClusterAge.NOT_KNOWN;
     private int questionsAboutAge;
     private long waitsSinceMillis = nowMillis();
@@ -148,7 +167,10 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         NOW
     }
 
-    private enum JoiningBegun implements SeedCommand.Local {
+    /** See {@link ClusterFormation.Started#ask}. */
+    record AskFor(Address node, ActorRef<SeedCommand> replyTo) implements SeedCommand.Local {}
+
+    private enum Observe implements SeedCommand.Local {
         NOW
     }
 
@@ -157,6 +179,10 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     }
 
     private record MembersChanged(MemberEvent event) implements SeedCommand.Local {}
+
+    private enum ReachabilityChanged implements SeedCommand.Local {
+        NOW
+    }
 
     /** @param answer null if none came in time */
     private record Confirmed(Address voter, long askedMillis, @Nullable TellCluster answer)
@@ -170,72 +196,68 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     /** The exit code of this reason is in {@code reference.conf}. */
     private record OlderClusterRuns() implements CoordinatedShutdown.Reason {}
 
-    private SeedNodes(ActorContext<SeedCommand> context, TimerScheduler<SeedCommand> timers, Settings settings) {
+    private SeedNodes(
+            ActorContext<SeedCommand> context,
+            TimerScheduler<SeedCommand> timers,
+            Settings settings,
+            Consumer<Voters<Address>> forDowning) {
         super(context);
         ActorSystem<?> system = context.getSystem();
         this.cluster = Cluster.get(system);
         this.timers = timers;
         this.settings = settings;
-        this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        this.blocking = Contacts.executor(system);
         Member selfMember = cluster.selfMember();
         this.selfAddress = selfMember.address();
         this.self =
                 ProcessId.of(selfAddress.toString(), selfMember.uniqueAddress().longUid());
         this.otherClusters = new OtherClusters(settings.certain(), settings.isSwells());
-        this.voters = new VoterWatch(system, settings.seeds(), settings.voters(), SeedNodes::nowMillis);
+        this.unaware = new Sightings<>(settings.certain());
+        this.voters = new VoterWatch(system, settings.seeds(), settings.voters(), SeedNodes::nowMillis, forDowning);
         this.formerVoters = new HashSet<>(voters.memory().voters());
         this.founding = newFounding();
-        if (!settings.seeds().isEmpty()) {
-            timers.startSingleTimer(Check.NOW, WHILE_JOINING);
-        }
+        context.getSelf().tell(Check.NOW);
         if (settings.hasPools()) {
             timers.startTimerWithFixedDelay(Prove.NOW, WHILE_PROVING);
         }
-        if (!settings.seeds().isEmpty() || settings.hasPools()) {
-            cluster.subscriptions()
-                    .tell(Subscribe.create(
-                            context.messageAdapter(MemberEvent.class, MembersChanged::new), MemberEvent.class));
-        }
-        if (isFirstSeed() && settings.isSwells() && settings.seeds().size() > 1) {
-            // Its answer shows that Akka has begun to join the seed nodes; before that, it would forget our order.
-            cluster.subscriptions()
-                    .tell(new GetCurrentState(
-                            context.messageAdapter(CurrentClusterState.class, state -> JoiningBegun.NOW)));
+        cluster.subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(MemberEvent.class, MembersChanged::new), MemberEvent.class));
+        cluster.subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(ReachabilityEvent.class, event -> ReachabilityChanged.NOW),
+                        ReachabilityEvent.class));
+        if (isFirstSeed() && settings.isSwells()) {
+            joinThrough(settings.seeds()); // in place of the command that FirstSeedMailbox drops
         }
     }
 
     /** To be started under {@link #NAME}, by which nodes find each other. */
-    static Behavior<SeedCommand> create(Settings settings) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new SeedNodes(context, timers, settings)));
+    static Behavior<SeedCommand> create(Settings settings, Consumer<Voters<Address>> forDowning) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new SeedNodes(context, timers, settings, forDowning)));
     }
 
     @Override
     public Receive<SeedCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Check.class, now -> onCheck())
-                .onMessage(JoiningBegun.class, now -> onJoiningBegun())
+                .onMessage(AskFor.class, this::onAskFor)
+                .onMessage(TellRemoved.class, this::onRemoved)
+                .onMessage(ReachabilityChanged.class, now -> observeSoon())
+                .onMessage(Observe.class, now -> onObserve())
                 .onMessage(MembersChanged.class, this::onMembersChanged)
                 .onMessage(Prove.class, now -> onProve())
                 .onMessage(Confirmed.class, this::onConfirmed)
                 .onMessage(DeclareLost.class, this::onDeclareLost)
                 .onMessage(Connected.class, this::onConnected)
                 .onMessage(AskCluster.class, this::onAsked)
-                .onMessage(
-                        TellCluster.class,
-                        told -> heard(told.answerer(), told.members(), told.founded(), told.standing()))
+                .onMessage(TellCluster.class, this::onTold)
                 .build();
     }
 
-    /** Akka forms a cluster only for the first node of the list, and this one is not in it. */
-    private Behavior<SeedCommand> onJoiningBegun() {
-        if (isOutside()) {
-            joinThrough(settings.seeds());
-        }
-        return this;
-    }
-
     private Behavior<SeedCommand> onCheck() {
-        observeMembers();
+        voters.observe();
         boolean isMember = members() > 0;
         if (isMember && !voters.standing().hasMajority()) {
             otherControllers().limit(1).forEach(this::ask);
@@ -243,20 +265,45 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         if (isMember && founded == ClusterAge.NOT_KNOWN) {
             learnAge();
         }
-        boolean isSettled = isMember && founded != ClusterAge.NOT_KNOWN;
+        boolean isAdmitted = cluster.selfMember().upNumber() != Integer.MAX_VALUE;
+        if (isMember && !isAdmitted && settings.isSwells()) {
+            otherControllers().limit(MEMBERS_ASKED).forEach(this::ask);
+        }
+        boolean isSettled = isMember && isAdmitted && founded != ClusterAge.NOT_KNOWN && !isStranded();
         Duration next = otherClusters.areAny(nowMillis()) ? settings.asMember().dividedBy(3) : settings.asMember();
         timers.startSingleTimer(Check.NOW, isSettled ? next : WHILE_JOINING);
 
+        if (settings.seeds().isEmpty() && settings.isSwells() && age() == ClusterAge.WITHOUT_CONTROLLER) {
+            searchPlatform();
+        }
         Set<Address> missing = new HashSet<>(settings.seeds());
         if (!isMember) {
             missing.addAll(formerVoters);
         }
         missing.remove(selfAddress);
-        memberStream().forEach(member -> missing.remove(member.address()));
-        if (!missing.isEmpty()) {
+        reachableMembers().forEach(member -> missing.remove(member.address()));
+        if (!missing.isEmpty() || (!isMember && !settings.seeds().isEmpty())) {
             getContext().pipeToSelf(Contacts.probe(missing, blocking), (contacts, failure) -> new Connected(contacts));
         }
         return this;
+    }
+
+    /** A controller node that discovery has not led to this cluster forms another one, and would never be heard of. */
+    private void searchPlatform() {
+        Set<Address> reachable = reachableMembers().map(Member::address).collect(Collectors.toSet());
+        var connected = PlatformHosts.get(getContext().getSystem())
+                .list()
+                .thenCompose(hosts -> Contacts.probe(
+                        hosts.stream()
+                                .map(host -> new Address(
+                                        selfAddress.protocol(),
+                                        selfAddress.system(),
+                                        host.contains(":") ? "[" + host + "]" : host,
+                                        selfAddress.getPort().orElseThrow()))
+                                .filter(node -> !reachable.contains(node))
+                                .collect(Collectors.toSet()),
+                        blocking));
+        getContext().pipeToSelf(connected, (contacts, failure) -> new Connected(contacts));
     }
 
     private Behavior<SeedCommand> onConnected(Connected message) {
@@ -265,20 +312,40 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
                 ask(node);
             }
         });
-        if (isOutside() && (settings.isSwells() || !isFirstSeed())) {
+        if (isOutside() && !settings.seeds().isEmpty() && (settings.isSwells() || !isFirstSeed())) {
             joinOrForm(message.contacts());
         }
         return this;
     }
 
     private void ask(Address node) {
+        onAskFor(new AskFor(node, getContext().getSelf()));
+    }
+
+    private Behavior<SeedCommand> onAskFor(AskFor order) {
         Adapter.toClassic(getContext().getSystem())
-                .actorSelection(node + "/system/" + NAME)
-                .tell(question(getContext().getSelf()), akka.actor.ActorRef.noSender());
+                .actorSelection(order.node() + "/system/" + NAME)
+                .tell(question(order.replyTo()), akka.actor.ActorRef.noSender());
+        return this;
+    }
+
+    /** See {@link RemovalNotices}. */
+    private Behavior<SeedCommand> onRemoved(TellRemoved notice) {
+        if (notice.removed().equals(self)) {
+            exit("the cluster has removed it while it was paused or cut off");
+        }
+        return this;
+    }
+
+    private void exit(String reason) {
+        if (members() > 0) {
+            LOG.warn("This node exits, since {}. It joins again when it is restarted.", reason);
+            cluster.manager().tell(new Down(selfAddress));
+        }
     }
 
     private AskCluster question(ActorRef<SeedCommand> replyTo) {
-        return new AskCluster(self, members(), replyTo, founded, Optional.of(voters.standing()));
+        return new AskCluster(self, members(), replyTo, age(), Optional.of(voters.standing()));
     }
 
     /** Each answer is tied to the time of its question, since it may wait in a buffer while this process is frozen. */
@@ -330,12 +397,10 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     private void joinOrForm(Map<Address, Contact> connected) {
         Map<Address, Contact> contacts = new HashMap<>(connected);
         contacts.replaceAll((node, contact) -> contact == Contact.SILENT ? answered(node) : contact);
-        contacts.forEach((node, contact) -> {
-            if (contact == Contact.IN_CLUSTER && !settings.seeds().contains(node) && formerVoters.remove(node)) {
-                joinThrough(Stream.concat(Stream.of(node), settings.seeds().stream())
-                        .toList());
-            }
-        });
+        if (survivor != null && isAwaited()) {
+            contacts.put(survivor, Contact.IN_CLUSTER);
+        }
+        chooseWayIn(contacts);
         if (founding.isDue(contacts, nowMillis())) {
             LOG.info("No cluster runs; this node forms one. otherNodes={}", contacts);
             cluster.manager().tell(Join.create(selfAddress));
@@ -352,6 +417,31 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         }
     }
 
+    /**
+     * Joins as soon as a member answers, where Akka would try again only after 5 s. Seed nodes come first: another member may be one that
+     * the cluster has removed, and that does not know it yet.
+     */
+    private void chooseWayIn(Map<Address, Contact> contacts) {
+        List<Address> members = contacts.keySet().stream()
+                .filter(node -> contacts.get(node) == Contact.IN_CLUSTER)
+                .sorted(Comparator.comparing(node -> !settings.seeds().contains(node)))
+                .toList();
+        if (members.isEmpty() || (joinsThrough != null && members.contains(joinsThrough))) {
+            return;
+        }
+        joinsThrough = members.get(0);
+        if (!settings.seeds().contains(joinsThrough)) {
+            LOG.info("A cluster runs without its seed nodes; joining it. through={}", joinsThrough);
+        }
+        joinThrough(Stream.concat(Stream.of(joinsThrough), settings.seeds().stream())
+                .distinct()
+                .toList());
+    }
+
+    private boolean isAwaited() {
+        return survivor != null && answered(survivor) == Contact.IN_CLUSTER;
+    }
+
     private Contact answered(Address node) {
         Answer last = answers.get(ProcessId.of(node.toString(), 0).address());
         if (last == null || nowMillis() - last.atMillis() > ANSWER_HOLDS_MILLIS) {
@@ -360,6 +450,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         return last.members() > 0 ? Contact.IN_CLUSTER : Contact.OUTSIDE;
     }
 
+    /** Akka forms a cluster only for the first node of the list, so this node is left out. */
     private void joinThrough(Collection<Address> nodes) {
         List<Address> others = new ArrayList<>(nodes);
         others.remove(selfAddress);
@@ -367,9 +458,29 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
     }
 
     private Behavior<SeedCommand> onAsked(AskCluster question) {
+        Address asker = question.replyTo().path().address();
+        if (isOutside()
+                && question.members() > 0
+                && settings.isSwells()
+                && settings.seeds().contains(selfAddress)
+                && !settings.seeds().contains(asker)
+                && !isAwaited()) {
+            survivor = asker;
+        }
         heard(question.asker(), question.members(), question.founded(), question.standing());
-        question.replyTo().tell(new TellCluster(self, members(), founded, Optional.of(voters.standing())));
+        boolean isStranger = members() > 0 && member(question.asker()).isEmpty();
+        question.replyTo().tell(new TellCluster(self, members(), age(), Optional.of(voters.standing()), isStranger));
         return this;
+    }
+
+    /** If the members that admitted this node end before they have told the others, these ignore it for ever. */
+    private Behavior<SeedCommand> onTold(TellCluster told) {
+        if (!told.isStranger() || member(told.answerer()).isEmpty()) {
+            unaware.end(told.answerer());
+        } else if (unaware.isCertain(told.answerer(), nowMillis())) {
+            exit("the other members have not learned that it has joined");
+        }
+        return heard(told.answerer(), told.members(), told.founded(), told.standing());
     }
 
     private Behavior<SeedCommand> heard(
@@ -381,23 +492,23 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
         if (itsMembers == 0 || members() == 0 || member.isPresent()) {
             otherClusters.remove(other);
             if (itsMembers > 0 && member.isPresent()) {
-                founded = founded == ClusterAge.NOT_KNOWN ? itsFounded : founded;
+                founded = founded == ClusterAge.NOT_KNOWN && itsFounded != ClusterAge.WITHOUT_CONTROLLER
+                        ? itsFounded
+                        : founded;
                 itsStanding.ifPresent(standing -> voters.heard(member.get(), standing));
             }
             return this;
         }
-        Side there = new Side(itsMembers, itsFounded, itsStanding.map(Standing::hasMajority));
-        Side here = new Side(members(), founded, Optional.of(voters.standing().hasMajority()));
+        Side there = Side.of(itsMembers, itsFounded, itsStanding);
+        Side here = Side.of(members(), age(), Optional.of(voters.standing()));
         if (otherClusters.givesUpFor(other, there, here, nowMillis())) {
-            giveUp();
+            if (!here.isAwaitedBy(there)) { // survivors have no saved state that could replace this node's
+                voters.removed();
+                SavedState.discard(getContext().getSystem());
+            }
+            CoordinatedShutdown.get(getContext().getSystem()).runAll(new OlderClusterRuns());
         }
         return this;
-    }
-
-    private void giveUp() {
-        voters.removed();
-        SavedState.discard(getContext().getSystem());
-        CoordinatedShutdown.get(getContext().getSystem()).runAll(new OlderClusterRuns());
     }
 
     private void learnAge() {
@@ -416,18 +527,40 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> {
 
     private Behavior<SeedCommand> onMembersChanged(MembersChanged change) {
         voters.take(change.event());
-        observeMembers();
+        return observeSoon();
+    }
+
+    /** An event may arrive before this node's view of the cluster shows it. */
+    private Behavior<SeedCommand> observeSoon() {
+        timers.startSingleTimer(Observe.NOW, UNTIL_SEEN);
+        return this;
+    }
+
+    private Behavior<SeedCommand> onObserve() {
+        voters.observe();
+        if (isStranded()) {
+            return onCheck();
+        }
         return settings.hasPools() ? onProve() : this;
     }
 
-    private void observeMembers() {
-        voters.observe();
-        if (members() > 0
-                && memberStream()
-                        .noneMatch(member ->
-                                member.hasRole(ControllerSingleton.ROLE) && !ENDING.contains(member.status()))) {
-            founded = ClusterAge.WITHOUT_CONTROLLER;
-        }
+    /** Whether a seed node that starts now would not find this node's cluster by itself. */
+    private boolean isStranded() {
+        return members() > 0
+                && !settings.seeds().isEmpty()
+                && reachableMembers().noneMatch(member -> settings.seeds().contains(member.address()));
+    }
+
+    /** See {@link ClusterAge}. */
+    private long age() {
+        boolean hasController = reachableMembers().anyMatch(member -> member.hasRole(ControllerSingleton.ROLE));
+        return members() > 0 && !hasController ? ClusterAge.WITHOUT_CONTROLLER : founded;
+    }
+
+    /** Without those that are about to be removed. */
+    private Stream<Member> reachableMembers() {
+        Set<Member> unreachable = cluster.state().getUnreachable();
+        return memberStream().filter(member -> !unreachable.contains(member) && !ENDING.contains(member.status()));
     }
 
     private boolean isFirstSeed() {

@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,8 @@ final class VoterWatch {
     private final Address self;
     private final Optional<VotersFile> file;
     private final LongSupplier clock;
+    private final Consumer<Downing.Voters<Address>> forDowning;
+    private final boolean hasSeeds;
     private final Quorum<Address> quorum;
     private final Confirmations<Address> confirmations;
 
@@ -68,8 +72,18 @@ final class VoterWatch {
     private long provedMillis;
     private boolean hasWarned;
 
-    /** @param clock monotonic, in milliseconds */
-    VoterWatch(ActorSystem<?> system, List<Address> seeds, Optional<VotersFile> voters, LongSupplier clock) {
+    /**
+     * @param clock monotonic, in milliseconds
+     * @param forDowning told the voters whenever they may have changed
+     */
+    VoterWatch(
+            ActorSystem<?> system,
+            List<Address> seeds,
+            Optional<VotersFile> voters,
+            LongSupplier clock,
+            Consumer<Downing.Voters<Address>> forDowning) {
+        this.forDowning = forDowning;
+        this.hasSeeds = !seeds.isEmpty();
         this.system = system;
         this.cluster = Cluster.get(system);
         this.self = cluster.selfMember().address();
@@ -95,7 +109,11 @@ final class VoterWatch {
     Standing standing() {
         return new Standing(
                 quorum.hasMajority(),
-                memory().lost().stream().map(Address::toString).toList());
+                memory().lost().stream().map(Address::toString).toList(),
+                hasSeeds
+                        && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                                .allMatch(member ->
+                                        member.hasRole(ControllerSingleton.ROLE) && !member.hasRole("replica")));
     }
 
     /** Takes in what the list of members may no longer show: why a member has gone. */
@@ -119,17 +137,39 @@ final class VoterWatch {
 
     /** Takes in the present members. */
     void observe() {
+        observe(memory().lost());
+    }
+
+    /**
+     * A controller node counts once it is up, which takes all members. So nodes that join one side of a partition give it no majority.
+     *
+     * @param lost nodes that count as missing if they are unreachable
+     */
+    private void observe(Set<Address> lost) {
         if (isRemoved || !isStaying(cluster.selfMember())) {
             return;
         }
+        Set<Member> unreachable = cluster.state().getUnreachable();
         Set<Address> controllers = new HashSet<>();
+        Set<Address> downed = new HashSet<>();
         Set<Address> others = new HashSet<>();
         for (Member member : cluster.state().getMembers()) {
-            if (isStaying(member)) {
-                (member.hasRole(ControllerSingleton.ROLE) ? controllers : others).add(member.address());
+            boolean isLost = lost.contains(member.address()) && unreachable.contains(member);
+            if (!member.hasRole(ControllerSingleton.ROLE)) {
+                if (isStaying(member)) {
+                    others.add(member.address());
+                }
+            } else if (!isLost && member.status().equals(MemberStatus.up())) {
+                controllers.add(member.address());
+            } else if (!isLost && member.status().equals(MemberStatus.down())) {
+                downed.add(member.address());
             }
         }
+        quorum.awaitsRemovalOf(downed);
         quorum.observe(controllers, others);
+        // What this node remembers of an earlier cluster must not hide the controller nodes of this one.
+        controllers.addAll(quorum.voters());
+        forDowning.accept(new Downing.Voters<>(Set.copyOf(controllers), hasSeeds));
         publish();
     }
 
@@ -139,8 +179,7 @@ final class VoterWatch {
 
     /** Takes in what another member knows. Only an older one can vouch for the majority: a newcomer may remember no voters at all. */
     void heard(Member other, Standing standing) {
-        quorum.declareLost(
-                standing.lost().stream().map(AddressFromURIString::parse).toList());
+        declare(standing.lost().stream().map(AddressFromURIString::parse).toList());
         if (standing.hasMajority()
                 && other.hasRole(ControllerSingleton.ROLE)
                 && other.isOlderThan(cluster.selfMember())
@@ -177,10 +216,13 @@ final class VoterWatch {
     LostNodes declareLost(List<String> nodes) {
         observe();
         Map<String, Address> absent = new HashMap<>();
-        Stream.concat(quorum.missing().stream(), memory().lost().stream())
+        Stream<Address> unreachable =
+                cluster.state().getUnreachable().stream().map(Member::address).filter(quorum.voters()::contains);
+        Stream.of(quorum.missing().stream(), memory().lost().stream(), unreachable)
+                .flatMap(some -> some)
                 .filter(node -> !node.equals(self))
                 .forEach(node -> absent.put(name(node), node));
-        String rule = "must be a controller node that is missing from this node's cluster ("
+        String rule = "must be a controller node that is unreachable or missing from this node's cluster ("
                 + (absent.isEmpty() ? "there is none" : named(absent.values())) + ")";
         List<String> problems = nodes.stream()
                 .filter(node -> !absent.containsKey(node))
@@ -189,10 +231,17 @@ final class VoterWatch {
         if (!problems.isEmpty()) {
             throw new BadInput(problems);
         }
-        quorum.declareLost(nodes.stream().map(absent::get).toList());
+        declare(nodes.stream().map(absent::get).toList());
         publish();
         observe();
         return new LostNodes(names(memory().lost()), names(quorum.voters()), quorum.hasMajority());
+    }
+
+    private void declare(List<Address> lost) {
+        Set<Address> all = new HashSet<>(memory().lost());
+        all.addAll(lost);
+        observe(all);
+        quorum.declareLost(lost);
     }
 
     private void publish() {

@@ -3,12 +3,15 @@ package io.swell.node.providers;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.swell.handle.reports.ControllerAbsence;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stops a JVM of a {@code processes} pool gracefully, as SIGTERM would, when the process that started it says so. If that parent dies
- * instead, this one goes on for as long as another controller lists it, so that a fail-over interrupts no work.
+ * instead, this one goes on for as long as the cluster has other nodes than such processes, unless a controller runs and does not list it.
  */
 final class ParentWatch {
 
@@ -29,11 +32,15 @@ final class ParentWatch {
     /** Longer than a fail-over and the longest {@code poll-interval}. */
     private static final Duration UNLISTED_LIMIT = Duration.ofMinutes(3);
 
+    /** Other nodes that are unreachable for less than this may only be paused. */
+    private static final Duration ALONE_LIMIT = Duration.ofSeconds(10);
+
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     private static volatile boolean isStarted;
     private static volatile @Nullable ActorSystem<?> node;
     private static volatile long listedNanos;
+    private static long accompaniedNanos;
 
     private ParentWatch() {}
 
@@ -67,6 +74,7 @@ final class ParentWatch {
         try {
             if (parent.readLine() == null) {
                 listedNanos = System.nanoTime();
+                accompaniedNanos = listedNanos;
                 Optional<String> reason = reasonToEnd();
                 while (reason.isEmpty()) {
                     TimeUnit.MILLISECONDS.sleep(CHECK_INTERVAL.toMillis());
@@ -86,9 +94,16 @@ final class ParentWatch {
         if (system == null || Cluster.get(system).selfMember().status().equals(MemberStatus.removed())) {
             return Optional.of("it is in no cluster");
         }
+        long now = System.nanoTime();
+        Set<Member> unreachable = Cluster.get(system).state().getUnreachable();
         if (StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
-                .noneMatch(member -> member.hasRole("controller"))) {
-            return Optional.of("no node can run the controller");
+                .anyMatch(member -> !ProcessPools.includes(member) && !unreachable.contains(member))) {
+            accompaniedNanos = now;
+        } else if (now - accompaniedNanos > ALONE_LIMIT.toNanos()) {
+            return Optional.of("no other node is left that could use it");
+        }
+        if (ControllerAbsence.get(system).since().isPresent()) {
+            listedNanos = now;
         }
         return System.nanoTime() - listedNanos > UNLISTED_LIMIT.toNanos()
                 ? Optional.of("no controller has its pool")

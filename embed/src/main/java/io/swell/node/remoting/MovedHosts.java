@@ -66,8 +66,11 @@ public final class MovedHosts {
             return;
         }
         Map<Address, Long> members = new HashMap<>();
+        Set<Member> unreachable = cluster.state().getUnreachable();
         for (Member member : cluster.state().getMembers()) {
-            members.put(member.address(), member.uniqueAddress().longUid());
+            if (!unreachable.contains(member)) {
+                members.put(member.address(), member.uniqueAddress().longUid());
+            }
         }
         List<Address> connected = CollectionConverters.asJava(transport.remoteAddresses()).stream()
                 .filter(node -> transport.association(node).isStreamActive(CONTROL_STREAM))

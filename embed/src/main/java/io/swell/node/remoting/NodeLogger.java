@@ -2,14 +2,19 @@ package io.swell.node.remoting;
 
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
+import akka.cluster.ClusterEvent.ReachabilityEvent;
 import akka.event.Logging;
 import akka.event.slf4j.Slf4jLogger;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
-/** Akka's logger for SLF4J, except that it does not warn when the connections to a node end after the node has left. */
+/**
+ * Akka's logger for SLF4J, without the warnings that Akka repeats for as long as a node is away: of failed connections to a node that has
+ * left or is known to be unreachable, and of further attempts to join.
+ */
 public final class NodeLogger extends Slf4jLogger {
 
     private final DepartedNodes departed = new DepartedNodes();
@@ -18,6 +23,7 @@ public final class NodeLogger extends Slf4jLogger {
     public void preStart() {
         // The logger starts before the cluster, which publishes its events here.
         context().system().eventStream().subscribe(self(), MemberEvent.class);
+        context().system().eventStream().subscribe(self(), ReachabilityEvent.class);
     }
 
     @Override
@@ -28,6 +34,8 @@ public final class NodeLogger extends Slf4jLogger {
                     event instanceof ClusterEvent.MemberLeft
                             || event instanceof ClusterEvent.MemberExited
                             || event instanceof ClusterEvent.MemberRemoved);
+        } else if (message instanceof ReachabilityEvent event) {
+            departed.set(event.member().address().toString(), event instanceof ClusterEvent.UnreachableMember);
         } else if (message instanceof Logging.Warning warning && departed.explain(String.valueOf(warning.message()))) {
             super.aroundReceive(receive, new Logging.Debug(warning.logSource(), warning.logClass(), warning.message()));
         } else {
@@ -35,10 +43,11 @@ public final class NodeLogger extends Slf4jLogger {
         }
     }
 
-    /** The addresses of the latest nodes that have left. To a node that stops, all others have. */
+    /** The addresses of the latest nodes that have left or are unreachable. To a node that stops, all others have. */
     static final class DepartedNodes {
 
         private static final int MOST = 1_000;
+        private static final Pattern FURTHER_ATTEMPT = Pattern.compile("Couldn't join seed nodes after \\[(?!2])");
 
         private final Set<String> addresses = new LinkedHashSet<>();
 
@@ -51,8 +60,9 @@ public final class NodeLogger extends Slf4jLogger {
 
         /** Akka's warnings have neither a cause nor a marker, so their text decides. */
         boolean explain(String warning) {
-            return warning.contains("StreamTcpException")
-                    && addresses.stream().anyMatch(address -> warning.contains("[" + address + "]"));
+            return FURTHER_ATTEMPT.matcher(warning).find()
+                    || (warning.contains("StreamTcpException")
+                            && addresses.stream().anyMatch(address -> warning.contains("[" + address + "]")));
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a connection leads to an address which its node's name no longer has. A member is left alone: it may still run at the old
- * address, and the cluster removes it if it does not. So a healthy cluster resolves each name once.
+ * Notices that a connection leads to an address which its node's name no longer has. A reachable member is left alone, since it still runs at
+ * the old address. So a healthy cluster resolves each name once.
  *
  * @param <N> a node
  */
@@ -35,7 +35,7 @@ final class ResolvedNames<N> {
     /**
      * The nodes whose connections must be closed. Each move is returned once.
      *
-     * @param members the uid of each member
+     * @param members the uid of each reachable member
      */
     List<Move<N>> moves(Collection<N> connected, Map<N, Long> members) {
         known.keySet().retainAll(new HashSet<>(connected));

@@ -20,8 +20,8 @@ class CutNetworkIT {
     private static final String ALL_ROLES = "controller, handle, replica";
     private static final int REMOVED = 255;
 
-    /** All nodes of a side must have noticed a cut before one of them decides. */
-    private static final String SETTINGS = "akka.cluster.split-brain-resolver.stable-after = 6s";
+    /** Waiting for the shipped 90 s would show nothing more. */
+    private static final String SETTINGS = "swell.cluster.remove-after.silent = 8s";
 
     @Test
     void theServersLiveOnAfterEachCutAndCallersReachThemAgain() {
@@ -41,22 +41,24 @@ class CutNetworkIT {
 
             hosts.connectParts(false);
             List<NodeProcess> callers = nodes.subList(SERVERS, nodes.size());
-            callers.forEach(CutNetworkIT::awaitRemoval);
+            awaitRemovalBy(nodes.get(0), callers);
             hosts.connectParts(true);
+            callers.forEach(CutNetworkIT::awaitExit);
             callers.replaceAll(caller -> startAgain(cluster, caller, "handle"));
             awaitCalls(nodes);
 
             int cutOff = Boolean.getBoolean("cut.each") ? nodes.size() : 1;
             for (int number = 0; number < cutOff; number++) {
                 hosts.connect(number, false);
-                awaitRemoval(nodes.get(number));
+                awaitRemovalBy(nodes.get(number == 0 ? 1 : 0), List.of(nodes.get(number)));
                 hosts.connect(number, true);
+                awaitExit(nodes.get(number));
                 nodes.set(number, startAgain(cluster, nodes.get(number), number < SERVERS ? ALL_ROLES : "handle"));
                 awaitCalls(nodes);
             }
 
             hosts.connect(0, SERVERS, false);
-            awaitRemoval(nodes.get(SERVERS));
+            awaitExit(nodes.get(SERVERS));
             hosts.connect(0, SERVERS, true);
             nodes.set(SERVERS, startAgain(cluster, nodes.get(SERVERS), "handle"));
             awaitCalls(nodes);
@@ -87,7 +89,7 @@ class CutNetworkIT {
             cluster.awaitReplicas(3, second);
 
             hosts.connectParts(true);
-            awaitRemoval(first); // its cluster is the older one, but has no majority
+            awaitExit(first); // its cluster is the older one, but has no majority
             NodeProcess firstAgain = cluster.startAgain(first);
 
             cluster.awaitReporting(second, third, firstAgain);
@@ -95,8 +97,15 @@ class CutNetworkIT {
         }
     }
 
+    /** The nodes that are cut off go on until they learn of it. */
+    private static void awaitRemovalBy(NodeProcess server, List<NodeProcess> cutOff) {
+        server.awaitStatus(server.now(), "status without the nodes that are cut off", LONG, status -> cutOff.stream()
+                .noneMatch(node -> status.processes().containsKey(node.address())));
+        assertThat(cutOff).allMatch(node -> node.jvm().isAlive());
+    }
+
     /** The process ends by itself, and no request was answered twice until then. */
-    private static void awaitRemoval(NodeProcess node) {
+    private static void awaitExit(NodeProcess node) {
         assertThat(node.jvm().awaitExit(LONG)).as("exit code of " + node.name()).isEqualTo(REMOVED);
         assertThat(node.lastHistory().strayAnswers()).as("second answers").isZero();
     }

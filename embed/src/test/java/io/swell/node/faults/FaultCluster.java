@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * data for missing load would lower targets within the test. The first node started forms the cluster and gets the
  * controller, if its roles allow. Closing leaves no process behind.
  *
- * <p>Nodes use the {@link PortDetector}, which has no false alarms, and so can remove a lost node within seconds.
+ * <p>Unless a test asks for the shipped timeouts, nodes use the {@link PortDetector}, which has no false alarms, and so can remove a lost node within seconds.
  */
 final class FaultCluster implements AutoCloseable {
 
@@ -44,6 +44,7 @@ final class FaultCluster implements AutoCloseable {
     private final List<NodeProcess> ofPresentVersion = new ArrayList<>();
     private final NodeClassArchive archive = new NodeClassArchive();
     private int seedNodes;
+    private boolean hasShippedTimeouts;
     private List<String> nameFlags = List.of();
     private String classPath = ForkedJvmCommand.testsClassPath();
     private @Nullable TestHosts hosts;
@@ -61,6 +62,12 @@ final class FaultCluster implements AutoCloseable {
     /** Makes the first {@code count} nodes the seed nodes of all; they may be started in any order. */
     FaultCluster withSeedNodes(int count) {
         seedNodes = count;
+        return this;
+    }
+
+    /** Leaves the failure detector and all times of the membership as users get them. */
+    FaultCluster withShippedTimeouts() {
+        hasShippedTimeouts = true;
         return this;
     }
 
@@ -100,18 +107,12 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private NodeProcess start(String name, String roles, int number) {
+        boolean isPresent = classPath.equals(ForkedJvmCommand.testsClassPath());
         String config =
                 """
                 akka.remote.artery.canonical { hostname = "%s", port = %d }
-                # Artery quarantines a seed node that starts just as this time ends, and no supervisor restarts it here.
-                akka.remote.artery.advanced.handshake-timeout = 10m
-                akka.cluster {
-                  seed-nodes = [%s], roles = [%s]
-                  failure-detector.implementation-class = "%s"
-                  split-brain-resolver { stable-after = 2s, down-all-when-unstable = 60s }
-                  down-removal-margin = 1s
-                  shutdown-after-unsuccessful-join-seed-nodes = 5m
-                }
+                akka.cluster { seed-nodes = [%s], roles = [%s] }
+                %s
                 swell {
                   cluster.state-folder = null
                   metrics-pusher.interval = 500ms
@@ -134,7 +135,7 @@ final class FaultCluster implements AutoCloseable {
                                 ports.get(number),
                                 seeds(number),
                                 roles,
-                                PortDetector.class.getName(),
+                                hasShippedTimeouts ? "" : timeouts(isPresent),
                                 FaultNode.DEPLOYMENT,
                                 TimedHandler.class.getName(),
                                 settings);
@@ -143,7 +144,6 @@ final class FaultCluster implements AutoCloseable {
                 .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
                 .through(hosts == null ? new String[0] : hosts.through(number));
-        boolean isPresent = classPath.equals(ForkedJvmCommand.testsClassPath());
         if (isPresent) {
             archive.addTo(command);
             // On a busy machine each hand-over would take the full minute. The released version lacks this key.
@@ -155,6 +155,19 @@ final class FaultCluster implements AutoCloseable {
             ofPresentVersion.add(node);
         }
         return node;
+    }
+
+    private static String timeouts(boolean isPresent) {
+        String ofVersion = isPresent
+                ? "swell.cluster.remove-after.dead = 2s"
+                : "akka.cluster { split-brain-resolver { stable-after = 2s, down-all-when-unstable = 60s }, shutdown-after-unsuccessful-join-seed-nodes = 5m }";
+        return """
+                # Artery quarantines a seed node that starts just as this time ends, and no supervisor restarts it here.
+                akka.remote.artery.advanced.handshake-timeout = 10m
+                akka.cluster { failure-detector.implementation-class = "%s", seed-node-timeout = 2s }
+                %s
+                """
+                .formatted(PortDetector.class.getName(), ofVersion);
     }
 
     private String host(int number) {

@@ -9,15 +9,9 @@ import org.junit.jupiter.api.Test;
 /** The controller's JVM is stopped with SIGSTOP until another node runs the controller, and then continued. */
 class FrozenControllerIT {
 
-    /**
-     * A stopped process still accepts connections, so only missing heartbeats show it. With these times, a node that continues and
-     * finds an old answer of one member downs the other member before it misses the first. Members answer a removed
-     * node until they quarantine it, which would hide the difference between the two.
-     */
-    private static final String SETTINGS = FaultCluster.HEARTBEATS
-            + """
-            akka.cluster.failure-detector.acceptable-heartbeat-pause = 10s
-            akka.cluster.split-brain-resolver.stable-after = 3s
+    /** Members answer a removed node until they quarantine it. From then on, only their notice tells it that it was removed. */
+    private static final String SETTINGS =
+            """
             akka.cluster.quarantine-removed-node-after = 1ms
             # The load needs exactly 6 replicas. A seventh would be stopped again, which looks like an order of the old controller.
             swell.deployments.work.autoscaling.max-replicas = 6
@@ -25,7 +19,7 @@ class FrozenControllerIT {
 
     @Test
     void aReplacedControllerThatContinuesStartsAndStopsNoReplica() {
-        try (FaultCluster cluster = new FaultCluster("frozen-controller", SETTINGS)) {
+        try (FaultCluster cluster = new FaultCluster("frozen-controller", SETTINGS).withShippedTimeouts()) {
             NodeProcess controller = cluster.start("controller", "controller, handle");
             NodeProcess one = cluster.start("one", "controller, handle, replica");
             NodeProcess other = cluster.start("other", "controller, handle, replica");

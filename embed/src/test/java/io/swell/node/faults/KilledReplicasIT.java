@@ -12,14 +12,13 @@ class KilledReplicasIT {
 
     private static final String SETTINGS =
             """
-            akka.cluster.failure-detector.acceptable-heartbeat-pause = 12s
             swell.replica-host.resources.cpu = 4
             swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6 }
             """;
 
     @Test
     void killedReplicasAreReplacedAndOnlyTheirRequestsFail() {
-        try (FaultCluster cluster = new FaultCluster("killed-replicas", FaultCluster.HEARTBEATS + SETTINGS)) {
+        try (FaultCluster cluster = new FaultCluster("killed-replicas", SETTINGS).withShippedTimeouts()) {
             NodeProcess first = cluster.start("first", "controller, handle");
             NodeProcess second = cluster.start("second", "controller, handle, replica");
             NodeProcess victim = cluster.start("victim", "handle, replica");

@@ -140,7 +140,10 @@ class OneClusterIT {
                     before.jvm().close();
                 }
                 hosts.firewall(number, firewall);
-                before.jvm().awaitExit(LONG);
+                NodeProcess witness = nodes.get((number + 1) % MACHINE);
+                witness.awaitStatus(witness.now(), "status without it", LONG, status -> !status.processes()
+                        .containsKey(before.address()));
+                before.jvm().close();
                 NodeProcess again = cluster.startAgain(before, CONTROLLER);
                 if (startsSlowly) {
                     again.jvm().awaitLine("its first line", LONG, line -> true);

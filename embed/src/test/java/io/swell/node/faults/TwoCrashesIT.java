@@ -3,8 +3,6 @@ package io.swell.node.faults;
 import static io.swell.node.faults.FaultCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigRenderOptions;
-import io.swell.node.membership.RemovalTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,17 +11,12 @@ import org.junit.jupiter.api.Test;
  */
 class TwoCrashesIT {
 
-    /** The times that Swell ships are the subject: shorter ones would end all nodes. */
-    private static final String SHIPPED_TIMES =
-            RemovalTimes.of(5).root().render(ConfigRenderOptions.concise().setJson(false))
-                    + "\nakka.cluster.down-removal-margin = off";
-
-    /** What the resolver logs when it downs nodes. */
-    private static final String DOWNED = "SBR took decision";
+    /** What the resolver logs when it downs a node. */
+    private static final String DOWNED = "Removing a node from the cluster";
 
     @Test
     void allHealthyNodesKeepRunningAndOneOfThemRunsTheController() {
-        try (FaultCluster cluster = new FaultCluster("two-crashes", SHIPPED_TIMES)) {
+        try (FaultCluster cluster = new FaultCluster("two-crashes", "").withShippedTimeouts()) {
             NodeProcess controller = cluster.start("controller", "controller, handle, replica");
             NodeProcess first = cluster.start("first", "controller, handle, replica");
             NodeProcess one = cluster.start("one", "controller, handle, replica");

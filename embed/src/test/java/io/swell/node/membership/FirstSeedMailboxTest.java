@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The first seed node starts alone, and so slowly that Akka's time is over before Swell's extension is loaded. */
@@ -41,24 +42,30 @@ class FirstSeedMailboxTest {
 
     @Test
     void onlySwellsRuleFormsTheCluster() {
-        assertThat(formsWhileHeld("test.hold = 2s")).isFalse();
+        assertThat(formsWhileHeld(2, "test.hold = 2s")).isFalse();
+    }
+
+    @Test
+    void thatHoldsForASoleSeedNodeToo() {
+        assertThat(formsWhileHeld(1, "test.hold = 2s")).isFalse();
     }
 
     @Test
     void akkasRuleStaysInAClusterThatIsNotSwellsOwn() {
         assertThat(
                         formsWhileHeld(
+                                2,
                                 "test.hold = 1m, akka.cluster.downing-provider-class = akka.cluster.sbr.SplitBrainResolverProvider"))
                 .isTrue();
     }
 
     /** Either way, the node has a cluster in the end. */
-    private static boolean formsWhileHeld(String settings) {
-        List<Integer> ports = FreePorts.several(2);
+    private static boolean formsWhileHeld(int seeds, String settings) {
+        List<Integer> ports = FreePorts.several(seeds);
         String config =
                 """
                 akka.remote.artery.canonical.port = %1$d
-                akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%1$d", "akka://swell@127.0.0.1:%2$d"], seed-node-timeout = 200ms }
+                akka.cluster { seed-nodes = [%2$s], seed-node-timeout = 200ms }
                 akka.actor.typed.extensions = ["%3$s", "%4$s"]
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.state-folder = null
@@ -66,7 +73,9 @@ class FirstSeedMailboxTest {
                 """
                         .formatted(
                                 ports.get(0),
-                                ports.get(1),
+                                ports.stream()
+                                        .map(port -> "\"akka://swell@127.0.0.1:" + port + "\"")
+                                        .collect(Collectors.joining(", ")),
                                 SlowStart.class.getName(),
                                 ClusterFormation.class.getName(),
                                 settings);

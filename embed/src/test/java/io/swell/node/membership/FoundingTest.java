@@ -48,9 +48,12 @@ class FoundingTest {
     }
 
     @Test
-    void theFirstNodeFormsAClusterAtOnceIfAllOthersRunAndAreInNone() {
-        assertThat(founding("a").isDue(Map.of("b", Contact.OUTSIDE, "c", Contact.OUTSIDE), 0))
-                .isTrue();
+    void evenTheOnlySeedNodeListensForSurvivorsFirst() {
+        Founding<String> sole = new Founding<>(List.of("a"), "a", LastCluster.of(Set.of()), PATIENCE);
+
+        assertThat(sole.isDue(Map.of(), 0)).isFalse();
+        assertThat(isDue(sole, Map.of("survivor", Contact.IN_CLUSTER))).isFalse();
+        assertThat(isDue(sole, Map.of())).isTrue();
     }
 
     @Test

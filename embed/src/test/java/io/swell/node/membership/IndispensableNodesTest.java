@@ -27,18 +27,12 @@ class IndispensableNodesTest {
     private static final Option<String> ROLE = Option.apply("controller");
 
     @Test
-    void ofTwoControllersTheLowerAddressIsIndispensableUntilAThirdNodeJoins() {
+    void swellsResolverNeedsNoNodeUnlessAStrategyOfAkkaIsChosen() {
         List<Member> two = members(2, 0b11);
 
-        assertThat(IndispensableNodes.among(two, OWN)).containsExactly(two.get(0));
-        assertThat(IndispensableNodes.among(members(3, 0b011), OWN)).isEmpty();
-        assertThat(IndispensableNodes.among(members(3, 0b111), OWN)).isEmpty();
-        assertThat(IndispensableNodes.among(members(1, 0b1), OWN)).isEmpty();
-    }
-
-    @Test
-    void agreesWithTheDecisionOfSwellsResolver() {
-        assertAgrees(OWN, self -> new KeepRoleMajority("default", self, "controller"));
+        assertThat(IndispensableNodes.among(two, OWN)).isEmpty();
+        assertThat(IndispensableNodes.among(two, config(SwellDowningProvider.class, "keep-majority.role = controller")))
+                .containsExactly(two.get(0));
     }
 
     @Test

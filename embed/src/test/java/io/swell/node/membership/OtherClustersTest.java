@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.node.membership.OtherClusters.Side;
 import io.swell.shared.id.ProcessId;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OtherClustersTest {
 
     private static final Duration CERTAIN = Duration.ofSeconds(20);
     private static final ProcessId OTHER = new ProcessId("127.0.0.1:1", 1);
-    private static final Side OLD_AND_SMALL = new Side(1, 1_000, Optional.of(false));
-    private static final Side YOUNG_AND_LARGE = new Side(5, 2_000, Optional.of(false));
+    private static final Side OLD_AND_SMALL = new Side(1, 1_000, false, false);
+    private static final Side YOUNG_AND_LARGE = new Side(5, 2_000, false, false);
 
     private final OtherClusters clusters = new OtherClusters(CERTAIN, true);
 
@@ -39,18 +38,20 @@ class OtherClustersTest {
 
     @Test
     void theClusterWithTheMajorityStaysThoughItIsYounger() {
-        Side majority = new Side(2, 2_000, Optional.of(true));
+        Side majority = new Side(2, 2_000, true, false);
 
         assertThat(majority.givesUpFor(OLD_AND_SMALL)).isFalse();
         assertThat(OLD_AND_SMALL.givesUpFor(majority)).isTrue();
     }
 
     @Test
-    void ageAloneDecidesAgainstANodeOfAnOlderVersion() {
-        assertThat(new Side(2, 2_000, Optional.of(true)).givesUpFor(new Side(1, 1_000, Optional.empty())))
-                .isTrue();
-        assertThat(OLD_AND_SMALL.givesUpFor(new Side(2, 2_000, Optional.empty())))
-                .isFalse();
+    void controllerNodesThatMissedTheSurvivorsGiveUpUnlessTheyHaveOtherNodes() {
+        Side survivors = new Side(5, ClusterAge.WITHOUT_CONTROLLER, false, false);
+        Side bare = new Side(3, 2_000, true, true);
+
+        assertThat(bare.givesUpFor(survivors)).isTrue();
+        assertThat(survivors.givesUpFor(bare)).isFalse();
+        assertThat(survivors.givesUpFor(new Side(4, 2_000, true, false))).isTrue();
     }
 
     @Test

@@ -2,245 +2,119 @@ package io.swell.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.node.membership.Founding.Contact;
-import io.swell.node.membership.Founding.Patience;
-import io.swell.node.membership.OtherClusters.Side;
 import io.swell.testsupport.Seeds;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Three controller nodes and a pool's machine under random partitions, kills, lost disks and slow starts, a second at a time. Swell's
- * rules are the real ones; Akka's membership and the pool's start-timeout are a model.
- */
+/** A {@link ModelCluster} under random partitions, broken links, pauses, kills and lost disks. */
 class PartitionSimulationTest {
 
-    private static final List<Integer> SEEDS = List.of(0, 1, 2);
-    private static final long REMOVAL_MILLIS = 10_000;
-    private static final long START_TIMEOUT_MILLIS = 20_000;
+    private static final int FAULTS = 6;
+    private static final int SECONDS_TO_HEAL = 300;
 
     @Test
-    void noMachineOfTheMajorityIsEndedAndOneClusterIsLeft() {
-        Seeds.check(200, random -> {
-            World world = new World(random, true).play();
+    void noTwoClustersCallAProviderAndOneClusterIsLeft() {
+        Seeds.check(80, random -> {
+            ModelCluster cluster = playAnyFaults(new ModelCluster(3, false, random), random);
 
-            assertThat(world.wronglyEnded)
-                    .as("machines of the majority that were ended")
-                    .isZero();
-            assertThat(world.clusters()).singleElement().satisfies(one -> assertThat(one.members)
-                    .hasSize(3));
-            assertThat(world.nodes).allMatch(world::hasProof);
+            assertThat(cluster.mostProviderCallers).isOne();
+            assertHealed(cluster);
         });
     }
 
     @Test
-    void withoutTheProofTheSameFaultsEndSuchMachines() {
-        assertThat(LongStream.rangeClosed(1, 200))
-                .anyMatch(seed -> new World(new SplittableRandom(seed), false).play().wronglyEnded > 0);
+    void aSingleControllerNodeFindsItsClusterAfterAnyFaults() {
+        Seeds.check(40, random -> assertHealed(playAnyFaults(new ModelCluster(1, false, random), random)));
     }
 
-    /** What happens to connections between one node and the other two. */
-    private enum Cut {
-        NONE,
-        DROPS,
-        REJECTS,
-        /** Only those to it are dropped. */
-        ONE_WAY
+    @Test
+    void withoutTheProofTheSameFaultsLetTwoClustersCallAProvider() {
+        assertThat(LongStream.rangeClosed(1, 200)).anyMatch(seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            ModelCluster cluster = new ModelCluster(3, false, random);
+            cluster.needsProof = false;
+            return playAnyFaults(cluster, random).mostProviderCallers > 1;
+        });
     }
 
-    private static final class Group {
-        final long founded;
-        final List<Node> members = new ArrayList<>();
-        long seesMachineMillis;
-
-        Group(long founded) {
-            this.founded = founded;
-            this.seesMachineMillis = founded;
-        }
-    }
-
-    /** One process. */
-    private static final class Node {
-        final int id;
-        final long startedMillis;
-        final Quorum<Integer> quorum;
-        final Founding<Integer> founding;
-        final Confirmations<Integer> confirmations;
-        long heardMillis;
-        boolean isDead;
-
-        @Nullable
-        Group group;
-
-        Node(int id, LastCluster<Integer> disk, long startedMillis) {
-            this.id = id;
-            this.startedMillis = startedMillis;
-            this.quorum = new Quorum<>(id, SEEDS, disk);
-            this.founding = new Founding<>(SEEDS, id, disk, Patience.of(Duration.ofSeconds(5)));
-            this.confirmations = new Confirmations<>(id);
-        }
-
-        Side side(Group own) {
-            return new Side(own.members.size(), own.founded, Optional.of(quorum.hasMajority()));
-        }
-    }
-
-    private static final class World {
-        final List<Node> nodes = new ArrayList<>();
-        int wronglyEnded;
-
-        private final SplittableRandom random;
-        private final boolean needsProof;
-        private Cut cut = Cut.NONE;
-        private int cutOff;
-        private long now;
-        private @Nullable Group machineServes;
-
-        World(SplittableRandom random, boolean needsProof) {
-            this.random = random;
-            this.needsProof = needsProof;
-            SEEDS.forEach(id -> nodes.add(new Node(id, LastCluster.of(Set.of()), random.nextLong(30_000))));
-        }
-
-        World play() {
-            for (int fault = 0; fault < 8; fault++) {
-                cut = List.of(Cut.values()).get(random.nextInt(Cut.values().length));
-                cutOff = random.nextInt(3);
-                for (Node node : List.copyOf(nodes)) {
-                    if (random.nextInt(3) == 0) {
-                        restart(node, random.nextInt(4) == 0 ? LastCluster.of(Set.of()) : node.quorum.memory());
+    @Test
+    void noNodeOfTheApplicationExitsWhateverHappensToTheControllerNodes() {
+        Seeds.check(80, random -> {
+            int controllers = random.nextBoolean() ? 1 : 3;
+            ModelCluster cluster = new ModelCluster(controllers, false, random);
+            for (int fault = 0; fault < FAULTS; fault++) {
+                for (int controller : cluster.seeds) {
+                    switch (random.nextInt(3)) {
+                        case 0 -> cluster.kill(controller, random.nextInt(2, 300), random.nextBoolean());
+                        case 1 -> cluster.pause(controller, random.nextInt(200));
+                        default -> {}
                     }
                 }
-                run(random.nextInt(5, 120));
+                cluster.pause(controllers + random.nextInt(ModelCluster.APPLICATIONS), random.nextInt(61));
+                cluster.run(random.nextInt(70, 200));
             }
-            cut = Cut.NONE;
-            run(240);
-            return this;
-        }
+            cluster.run(300 + SECONDS_TO_HEAL);
 
-        private void restart(Node node, LastCluster<Integer> disk) {
-            node.isDead = true;
-            nodes.set(node.id, new Node(node.id, disk, now + random.nextLong(1_000, 40_000)));
-        }
+            assertThat(cluster.exits).allMatch(cluster.seeds::contains);
+            assertHealed(cluster);
+        });
+    }
 
-        private void run(int seconds) {
-            for (int second = 0; second < seconds; second++) {
-                now += 1_000;
-                for (Node node : List.copyOf(nodes)) {
-                    Group group = node.group;
-                    if (group != null) {
-                        asMember(node, group);
-                    } else if (now >= node.startedMillis) {
-                        joinOrForm(node);
-                    }
-                }
-                runPool();
-            }
-        }
+    @Test
+    void aProgramsOwnSingletonNeverRunsOnTwoSides() {
+        Seeds.check(40, random -> assertThat(playPartitions(true, random).mostSingletons)
+                .isOne());
+    }
 
-        private Contact contact(Node from, Node to) {
-            if (cut != Cut.NONE && from.id != to.id && (from.id == cutOff || to.id == cutOff)) {
-                boolean connects = cut == Cut.ONE_WAY && from.id == cutOff;
-                return cut == Cut.REJECTS ? Contact.REFUSED : connects ? Contact.SILENT : Contact.UNREACHABLE;
-            }
-            if (to.isDead || now < to.startedMillis) {
-                return to.isDead || to.startedMillis - now > 20_000 ? Contact.REFUSED : Contact.SILENT;
-            }
-            return to.group == null ? Contact.OUTSIDE : Contact.IN_CLUSTER;
-        }
+    @Test
+    void aSingletonThatWentUnnoticedWouldRunOnTwoSides() {
+        assertThat(LongStream.rangeClosed(1, 100))
+                .anyMatch(seed -> playPartitions(false, new SplittableRandom(seed)).mostSingletons > 1);
+    }
 
-        private void joinOrForm(Node node) {
-            Map<Integer, Contact> contacts = new HashMap<>();
-            nodes.stream()
-                    .filter(other -> other.id != node.id)
-                    .forEach(other -> contacts.put(other.id, contact(node, other)));
-            Group group = node.founding.isDue(contacts, now) ? new Group(now + node.id) : null;
-            for (Node other : nodes) {
-                Group its = other.group;
-                if (its != null
-                        && contact(node, other) == Contact.IN_CLUSTER
-                        && its.members.stream().noneMatch(member -> member.id == node.id)) {
-                    group = its;
+    private static ModelCluster playPartitions(boolean isNoticed, SplittableRandom random) {
+        ModelCluster cluster = new ModelCluster(random.nextInt(1, 4), isNoticed, random);
+        for (int fault = 0; fault < FAULTS; fault++) {
+            cutAnyhow(cluster, random);
+            cluster.run(random.nextInt(5, 150));
+        }
+        return cluster;
+    }
+
+    private static ModelCluster playAnyFaults(ModelCluster cluster, SplittableRandom random) {
+        for (int fault = 0; fault < FAULTS; fault++) {
+            cutAnyhow(cluster, random);
+            cluster.run(random.nextInt(20));
+            for (int address = 0; address < cluster.nodes.size(); address++) {
+                switch (random.nextInt(8)) {
+                    case 0, 1 -> cluster.kill(address, random.nextInt(2, 40), random.nextInt(4) == 0);
+                    case 2 -> cluster.pause(address, random.nextInt(150));
+                    default -> {}
                 }
             }
-            if (group != null) {
-                group.members.add(node);
-                node.group = group;
-                node.heardMillis = now;
-            }
+            cluster.run(random.nextInt(5, 150));
         }
+        cluster.heal();
+        cluster.run(150 + SECONDS_TO_HEAL);
+        return cluster;
+    }
 
-        private void asMember(Node node, Group group) {
-            Set<Integer> ids = new HashSet<>();
-            group.members.forEach(member -> ids.add(member.id));
-            node.quorum.observe(ids, Set.of());
-            List<Node> side = group.members.stream()
-                    .filter(member -> contact(node, member) == Contact.IN_CLUSTER)
-                    .toList();
-            side.forEach(member -> node.confirmations.confirmed(member.id, now));
-            boolean loses = !group.members.contains(node);
-            if (side.size() == group.members.size()) {
-                node.heardMillis = now;
-            } else if (!loses && now - node.heardMillis >= REMOVAL_MILLIS) {
-                loses = 2 * side.size() <= group.members.size();
-                if (!loses) {
-                    group.members.retainAll(side);
-                }
-            }
-            for (Node other : nodes) {
-                Group its = other.group;
-                if (its != null && !its.equals(group) && contact(node, other) == Contact.IN_CLUSTER) {
-                    loses |= node.side(group).givesUpFor(other.side(its));
-                }
-            }
-            if (loses) {
-                node.quorum.removed();
-                restart(node, node.quorum.memory());
-            }
+    /** No cut, two sides, or one broken link. */
+    private static void cutAnyhow(ModelCluster cluster, SplittableRandom random) {
+        int size = cluster.nodes.size();
+        int side = random.nextInt(1 << size);
+        int from = random.nextInt(size);
+        int to = random.nextInt(size);
+        switch (random.nextInt(4)) {
+            case 0 -> cluster.heal();
+            case 1 -> cluster.cut((one, other) -> one == from && other == to && from != to, random.nextBoolean());
+            default -> cluster.cut((one, other) -> (side >> one & 1) != (side >> other & 1), random.nextBoolean());
         }
+    }
 
-        List<Group> clusters() {
-            return nodes.stream()
-                    .flatMap(node -> Optional.ofNullable(node.group).stream())
-                    .distinct()
-                    .toList();
-        }
-
-        boolean hasProof(Node node) {
-            return now < node.confirmations.provedUntilMillis(node.quorum);
-        }
-
-        /** The machine joins the largest cluster if its own has ended. A controller ends it when it has missed it for too long. */
-        private void runPool() {
-            List<Group> clusters = clusters();
-            if (machineServes == null || !clusters.contains(machineServes)) {
-                machineServes = clusters.stream()
-                        .reduce((one, other) -> size(other) > size(one) ? other : one)
-                        .orElse(null);
-            }
-            for (Group group : clusters) {
-                Node controller = group.members.get(0);
-                if (group.equals(machineServes) || controller.isDead || (needsProof && !hasProof(controller))) {
-                    group.seesMachineMillis = now;
-                } else if (now - group.seesMachineMillis >= START_TIMEOUT_MILLIS) {
-                    wronglyEnded += machineServes != null && size(machineServes) >= 2 ? 1 : 0;
-                    machineServes = group;
-                }
-            }
-        }
-
-        private static long size(Group group) {
-            return group.members.stream().filter(member -> !member.isDead).count();
-        }
+    private static void assertHealed(ModelCluster cluster) {
+        assertThat(cluster.isOneCluster()).as("one cluster:%n%s", cluster).isTrue();
+        assertThat(cluster.providerCallers()).isOne();
     }
 }

@@ -147,7 +147,7 @@ class QuorumTest {
         assertThat(confirmations.provedUntilMillis(quorum)).isEqualTo(Long.MIN_VALUE);
 
         confirmations.confirmed("b", 1_000);
-        assertThat(confirmations.provedUntilMillis(quorum)).isEqualTo(11_000);
+        assertThat(confirmations.provedUntilMillis(quorum)).isEqualTo(10_000);
         assertThat(confirmations.provedUntilMillis(with(quorum, "a", "c"))).isEqualTo(Long.MIN_VALUE);
     }
 

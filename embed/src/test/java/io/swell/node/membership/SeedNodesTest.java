@@ -75,7 +75,8 @@ class SeedNodesTest {
                             restartedAsks.getRef().tell(question);
                             if (question instanceof AskCluster ask) {
                                 ask.replyTo()
-                                        .tell(new TellCluster(new ProcessId("127.0.0.1:1", 1), 4, 0, Optional.empty()));
+                                        .tell(new TellCluster(
+                                                new ProcessId("127.0.0.1:1", 1), 4, 0, Optional.empty(), true));
                             }
                             return Behaviors.same();
                         }),
@@ -88,7 +89,8 @@ class SeedNodesTest {
             restarted
                     .system()
                     .systemActorOf(
-                            SeedNodes.create(settings(List.of(first, address(restarted), address(other)))),
+                            SeedNodes.create(
+                                    settings(List.of(first, address(restarted), address(other))), voters -> {}),
                             SeedNodes.NAME,
                             Props.empty());
 
@@ -100,7 +102,7 @@ class SeedNodesTest {
     }
 
     private static void watch(ActorTestKit node, List<Address> seeds) {
-        node.system().systemActorOf(SeedNodes.create(settings(seeds)), SeedNodes.NAME, Props.empty());
+        node.system().systemActorOf(SeedNodes.create(settings(seeds), voters -> {}), SeedNodes.NAME, Props.empty());
     }
 
     private static SeedNodes.Settings settings(List<Address> seeds) {

@@ -27,8 +27,7 @@ class ProcessesIT {
             """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
-            akka.cluster { roles = [controller, handle], failure-detector.acceptable-heartbeat-pause = 8s }
-            akka.cluster.split-brain-resolver.stable-after = 2s
+            akka.cluster { roles = [controller, handle] }
             swell {
               cluster.state-folder = null
               deployments.echo.autoscaling {

@@ -38,7 +38,7 @@ class MovedHostsTest {
     });
 
     @Test
-    void aMoveIsNoticedOnceAndOnlyAfterTheOldMemberIsRemoved() {
+    void aMoveIsNoticedOnceAndOnlyAfterTheOldMemberIsLost() {
         names.moves(CONNECTED, MEMBER);
         addresses = Set.of("10.0.0.2");
         assertThat(names.moves(CONNECTED, MEMBER)).isEmpty();

@@ -22,4 +22,14 @@ class NodeLoggerTest {
                 .as("after it has joined again")
                 .isFalse();
     }
+
+    @Test
+    void onlyTheFirstWarningOfANodeThatCannotJoinIsKept() {
+        NodeLogger.DepartedNodes none = new NodeLogger.DepartedNodes();
+
+        assertThat(none.explain("Couldn't join seed nodes after [2] attempts, will try again."))
+                .isFalse();
+        assertThat(none.explain("Couldn't join seed nodes after [21] attempts, will try again."))
+                .isTrue();
+    }
 }

@@ -1,18 +1,23 @@
 package io.swell.kubernetes;
 
 import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.discovery.Lookup;
 import akka.discovery.ServiceDiscovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
+import io.swell.controller.pools.PlatformHosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -43,6 +48,8 @@ public final class PodDiscovery extends ServiceDiscovery {
         this.selector = config.getString("label-selector");
         this.container = config.getString("container");
         this.blocking = system.dispatchers().lookup("akka.actor.default-blocking-io-dispatcher");
+        PlatformHosts.get(Adapter.toTyped(system))
+                .listWith(() -> CompletableFuture.supplyAsync(() -> mayRun(pods()), blocking));
     }
 
     @Override
@@ -54,24 +61,45 @@ public final class PodDiscovery extends ServiceDiscovery {
                 blocking));
     }
 
-    private synchronized List<ResolvedTarget> find() {
+    private List<ResolvedTarget> find() {
+        List<ResolvedTarget> targets = new ArrayList<>();
+        for (String address : addresses(pods(), container)) {
+            try {
+                targets.add(new ResolvedTarget(address, Option.empty(), Option.apply(InetAddress.getByName(address))));
+            } catch (UnknownHostException e) {
+                throw new CompletionException(e);
+            }
+        }
+        return targets;
+    }
+
+    private synchronized JsonNode pods() {
         try {
             if (client == null) {
                 client = new ApiClient(account.findServer(System.getenv()), account.serviceAccount());
             }
-            JsonNode pods = client.get("/api/v1/namespaces/" + account.findNamespace() + "/pods?labelSelector="
+            return client.get("/api/v1/namespaces/" + account.findNamespace() + "/pods?labelSelector="
                     + URLEncoder.encode(selector, StandardCharsets.UTF_8));
-            List<ResolvedTarget> targets = new ArrayList<>();
-            for (String address : addresses(pods, container)) {
-                targets.add(new ResolvedTarget(address, Option.empty(), Option.apply(InetAddress.getByName(address))));
-            }
-            return targets;
         } catch (IOException e) {
             throw new CompletionException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CompletionException(e);
         }
+    }
+
+    /** The addresses at which a node may run. A pod that is being deleted may do so for long, if its machine is cut off. */
+    static Set<String> mayRun(JsonNode podList) {
+        Set<String> addresses = new HashSet<>();
+        for (JsonNode pod : podList.path("items")) {
+            String address = pod.at("/status/podIP").asText();
+            if (!address.isEmpty()
+                    && !Set.of("Failed", "Succeeded")
+                            .contains(pod.at("/status/phase").asText())) {
+                addresses.add(address);
+            }
+        }
+        return addresses;
     }
 
     /** Leaves out pods that end, or whose container does not run: the others would wait for their answer before they form a cluster. */

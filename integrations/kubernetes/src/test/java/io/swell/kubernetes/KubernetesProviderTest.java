@@ -178,6 +178,15 @@ class KubernetesProviderTest {
         assertThat(PodDiscovery.addresses(api.podList(), "swell")).containsExactly("127.0.0.2");
     }
 
+    @Test
+    void aNodeMayRunUntilItsPodIsGoneOrHasEndedForGood() {
+        api.pod("busy", "{status: {podIP: '127.0.0.2'}}");
+        api.pod("ending", "{metadata: {deletionTimestamp: 'now'}, status: {podIP: '127.0.0.3'}}");
+        api.pod("evicted", "{status: {podIP: '127.0.0.4', phase: 'Failed'}}");
+
+        assertThat(PodDiscovery.mayRun(api.podList())).containsExactlyInAnyOrder("127.0.0.2", "127.0.0.3");
+    }
+
     private void surge(String pod, String status) {
         api.deployment("{spec: {strategy: {rollingUpdate: {maxSurge: 1}}}}");
         api.pod(pod, NEW_TEMPLATE);

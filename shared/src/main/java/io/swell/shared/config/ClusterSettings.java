@@ -5,6 +5,7 @@ import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,29 @@ import java.util.Optional;
  * @param joinsItself whether a node that has no others to join forms a cluster of its own
  * @param stateFolder folder in which a node that may host the controller saves the controller's state; empty for none
  */
-public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stateFolder) {
+public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stateFolder, Removal removal) {
+
+    /**
+     * The settings under {@code swell.cluster.remove-after}: how long the cluster keeps an unreachable node.
+     *
+     * @param dead if its port refuses connections
+     * @param silent if it does not answer
+     * @param silentController the same for a controller node without the role {@code replica}
+     */
+    public record Removal(Duration dead, Duration silent, Duration silentController) {
+
+        public Removal {
+            new Require()
+                    .period("dead", dead)
+                    .period("silent", silent)
+                    .period("silent-controller", silentController)
+                    .orThrow();
+        }
+    }
+
+    /** Lets the other keys be checked while those of {@link Removal} are wrong. */
+    private static final Removal STAND_IN =
+            new Removal(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1));
 
     public ClusterSettings {
         new Require()
@@ -49,9 +72,13 @@ public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stat
 
     /** Reads the content of {@code swell.cluster}. */
     static Optional<ClusterSettings> read(ConfigSection section) {
+        ConfigSection times = section.section("remove-after");
+        Optional<Removal> removal = times.build(() ->
+                new Removal(times.duration("dead"), times.duration("silent"), times.duration("silent-controller")));
         return section.build(() -> new ClusterSettings(
                 section.wholeNumber("size"),
                 section.read("join-itself", ValueType.TRUTH),
-                section.optional("state-folder", ValueType.PATH)));
+                section.optional("state-folder", ValueType.PATH),
+                section.part(removal, STAND_IN)));
     }
 }

@@ -26,8 +26,9 @@ public sealed interface SeedCommand {
      * The answer.
      *
      * @param members of the cluster of the node that answers, itself included; 0 if it is in none
+     * @param isStranger whether that cluster lacks the node that asked; false from version 0.5
      */
-    record TellCluster(ProcessId answerer, int members, long founded, Optional<Standing> standing)
+    record TellCluster(ProcessId answerer, int members, long founded, Optional<Standing> standing, boolean isStranger)
             implements SeedCommand, WireMessage {}
 
     /**
@@ -35,8 +36,12 @@ public sealed interface SeedCommand {
      *
      * @param hasMajority whether most of the nodes that can run the controller are its members
      * @param lost Akka addresses of nodes that an operator has declared lost for good
+     * @param isBare whether it has only controller nodes, which run no replicas and could join another cluster; false from version 0.5
      */
-    record Standing(boolean hasMajority, List<String> lost) {}
+    record Standing(boolean hasMajority, List<String> lost, boolean isBare) {}
+
+    /** Tells a process that the cluster has removed it. */
+    record TellRemoved(ProcessId removed) implements SeedCommand, WireMessage {}
 
     /** Messages of the node's own actor. They never leave the JVM. */
     non-sealed interface Local extends SeedCommand {}

@@ -247,8 +247,10 @@ final class WireSamples {
                         5,
                         seed,
                         1_760_000_000_000L,
-                        Optional.of(new SeedCommand.Standing(true, List.of("akka://swell@node3:25520")))),
-                new SeedCommand.TellCluster(PROCESS, 0, -1, Optional.of(new SeedCommand.Standing(false, List.of()))),
+                        Optional.of(new SeedCommand.Standing(true, List.of("akka://swell@node3:25520"), true))),
+                new SeedCommand.TellCluster(
+                        PROCESS, 0, -1, Optional.of(new SeedCommand.Standing(false, List.of(), false)), true),
+                new SeedCommand.TellRemoved(PROCESS),
                 new ReplicaCommand.DeclineSlot(handle),
                 new LargeMessage.Request(
                         new ReplicaCommand.Execute(
