@@ -36,9 +36,6 @@ final class SoakCluster implements AutoCloseable {
 
     private static final String SETTINGS =
             """
-            # JVMs that start take the processors from those that run.
-            akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
-            akka.remote.artery.advanced.tcp.connection-timeout = 30s
             akka.scheduler.tick-duration = 30ms
             swell.deployments {
               waiting { %1$s }
