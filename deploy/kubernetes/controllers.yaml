@@ -1,5 +1,5 @@
 # Rendered from deploy/helm/swell by `npm run render` in check/.
-# One at a time, so that a majority always runs.
+# One at a time, so that a majority of three or five always runs. A single pod may be evicted too.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: swell
 spec:
-  replicas: 3
+  replicas: 1
   serviceName: swell
-  # Start together: a single pod forms no cluster, so it would never be ready, and the next would not start.
+  # Start together, so that a pod that cannot start holds up no other.
   podManagementPolicy: Parallel
   selector:
     matchLabels:

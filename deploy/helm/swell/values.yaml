@@ -53,7 +53,8 @@ pools:
 
 # The pods of which one runs the controller. They run the same image, and no replicas.
 controllers:
-  replicas: 3
+  # 1, 3 or 5. Without a controller only scaling stops; with 3, another pod takes over within seconds.
+  replicas: 1
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 512Mi }

@@ -1,5 +1,5 @@
 // Tries the provider `kubernetes` on the cluster of the script `cluster`, in about half an hour:
-//   ./cluster start FOLDER IMAGE trial.conf && ./cluster run FOLDER node trial.js [load|removals|problems|scaler|rollouts|eviction]...
+//   ./cluster start FOLDER IMAGE trial.conf && ./cluster run FOLDER node trial.js [load|removals|problems|scaler|rollouts|eviction|controllers]...
 // Two pods have long jobs all the time. The trial fails if Swell deletes one of them, or a call fails. Calls go through the Service.
 import { Buffer } from "node:buffer";
 import { execFile, spawn } from "node:child_process";
@@ -18,7 +18,7 @@ const began = Date.now();
 const proxy = spawn("kubectl", ["proxy", "--port", "8001"], { stdio: "ignore" });
 process.on("exit", () => proxy.kill());
 await until("the API server", () => pods("controller").catch(() => false));
-const endpoint = `http://${(await pods("controller"))[0].status.podIP}:25580`;
+const endpoint = `http://${(await api("api/v1", "services/swell")).spec.clusterIP}:25580`;
 const service = `http://${(await api("api/v1", "services/swell-http")).spec.clusterIP}`;
 const caller = Buffer.from((await api("api/v1", "secrets/swell-tokens")).data.callers, "base64").toString().split(" ")[2];
 const calls = { done: 0, failed: 0 };
@@ -171,7 +171,7 @@ const steps = {
     await problem("Unschedulable", () => kubectl("cordon", "machine"), () => kubectl("uncordon", "machine"));
     await problem(
       "exceeded quota",
-      () => kubectl("create", "quota", "pods", "--hard", `pods=${3 + BUSY}`).then(() => sleep(2000)),
+      () => kubectl("create", "quota", "pods", "--hard", `pods=${1 + BUSY}`).then(() => sleep(2000)),
       () => kubectl("delete", "quota", "pods"),
     );
     // Running pods keep the file that they have read.
@@ -222,6 +222,29 @@ const steps = {
       await drain;
     });
     say(`all pods evicted: at rest after ${seconds} s`);
+  },
+
+  async controllers() {
+    const selector = ["--selector", "app.kubernetes.io/component=controller"];
+    const stop = repeat(2, () => call("short", 0.1));
+    for (const how of ["SIGTERM", "SIGKILL"]) {
+      if (how === "SIGKILL") {
+        for (const pod of await pods("controller")) {
+          await run("ctr", ["-a", join(folder, "containerd.sock"), "-n", "k8s.io", "tasks", "kill", "-s", how, pod.status.containerStatuses[0].containerID.split("//")[1]]);
+        }
+      }
+      await kubectl("delete", "pods", ...selector, ...(how === "SIGKILL" ? ["--force", "--grace-period", "0"] : []));
+      const back = await until("a controller", () => order(1).then((answer) => answer.target === 1, () => false));
+      await settled(1);
+      await order(0);
+      await settled(0);
+      const restarts = (await pods()).flatMap((pod) => pod.status.containerStatuses).filter((status) => status.restartCount > 0);
+      if (restarts.length > 0) {
+        throw new Error("a pod of the pool was restarted");
+      }
+      say(`all controller pods deleted with ${how}: a controller answers after ${back} s, and scales the pool`);
+    }
+    await stop();
   },
 };
 

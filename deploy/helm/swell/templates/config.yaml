@@ -26,6 +26,8 @@ data:
       # Pods find all others, not only the controllers' pods: if those are all replaced at once, the new ones join the
       # remaining cluster.
       discovery { method = swell-pods, swell-pods.label-selector = "app.kubernetes.io/name={{ include "swell.name" . }}" }
+      # A controller pod may be the only pod. The API server lists all pods, and a cluster forms only when all of them answer.
+      management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr = 1
     }
 
     swell {

@@ -10,7 +10,7 @@ metadata:
 spec:
   replicas: {{ .Values.controllers.replicas }}
   serviceName: {{ include "swell.name" . }}
-  # Start together: a single pod forms no cluster, so it would never be ready, and the next would not start.
+  # Start together, so that a pod that cannot start holds up no other.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -27,7 +27,7 @@ spec:
         {{- end }}
         resources: { requests: { storage: 1Gi } }
 ---
-# One at a time, so that a majority always runs.
+# One at a time, so that a majority of three or five always runs. A single pod may be evicted too.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
