@@ -282,7 +282,7 @@ public final class ProcessParts implements HandleRegistry {
         return http;
     }
 
-    /** @param deployment empty for a server that is only drained */
+    /** The load of the program's server; without a deployment it is only drained. */
     public ServerLoad server(Optional<DeploymentId> deployment) {
         return deployment.map(id -> servers.of(id, serverLinks)).orElseGet(servers::withoutDeployment);
     }

@@ -77,7 +77,11 @@ public final class Servers {
         return servers.computeIfAbsent("", first -> drained(null));
     }
 
-    /** @throws IllegalArgumentException if the deployment is no server */
+    /**
+     * A server whose requests are the load of this deployment.
+     *
+     * @throws IllegalArgumentException if the deployment is no server
+     */
     public synchronized ServerLoad of(DeploymentId deployment, Links links) {
         AtomicReference<@Nullable RequestGauge> replica = replicas.get(deployment);
         if (replica == null) {

@@ -98,7 +98,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
     }
 
     private void begin() {
-        counted().ifPresent(Supplier::get); // an idle node reports too
+        var unusedLoad = counted().map(Supplier::get); // an idle node reports too
         List<Adapter> adapters = beans.getBeanProvider(Adapter.class).stream().toList();
         beans.getBeanProvider(SharedPorts.class)
                 .ifAvailable(ports -> adapters.forEach(adapter -> adapter.listening(ports)));

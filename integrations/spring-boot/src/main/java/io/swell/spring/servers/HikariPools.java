@@ -26,7 +26,7 @@ final class HikariPools implements Adapter {
     private final Set<DataSource> examined = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** With what takes their waits; null until the pool has started, which it may do only for its first connection. */
-    private final Map<HikariDataSource, @Nullable LongConsumer> found = new IdentityHashMap<>();
+    private final IdentityHashMap<HikariDataSource, @Nullable LongConsumer> found = new IdentityHashMap<>();
 
     HikariPools(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
         this.servers = servers;
