@@ -6,6 +6,7 @@ import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.Replica.LongStart;
 import io.swell.controller.fleet.planning.RollingUpdate;
+import io.swell.controller.fleet.planning.StartLimit.Permit;
 import io.swell.shared.id.ProcessId;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ public record FleetView(
         hosts = List.copyOf(hosts);
     }
 
-    static FleetView of(DeploymentState deployment, Hosts hosts, long now) {
+    static FleetView of(DeploymentState deployment, Hosts hosts, Permit permit, long now) {
         OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts)
                 ? hosts.supply().arrivalMicros(deployment.template().resources())
                 : OptionalLong.empty();
@@ -55,7 +56,7 @@ public record FleetView(
                 deployment.pending(),
                 hosts(deployment),
                 health(deployment, arrival.isPresent(), now),
-                detail(deployment, arrival, now),
+                detail(deployment, permit, arrival, now),
                 limit(deployment));
     }
 
@@ -81,7 +82,7 @@ public record FleetView(
         return List.copyOf(hosts);
     }
 
-    private static String detail(DeploymentState deployment, OptionalLong arrival, long now) {
+    private static String detail(DeploymentState deployment, Permit permit, OptionalLong arrival, long now) {
         return joined(
                 deployment.restraint().finding(),
                 deployment.restraint().measure(),
@@ -92,6 +93,7 @@ public record FleetView(
                 starting(deployment, now),
                 leaving(deployment),
                 absent(deployment),
+                permit.words(deployment),
                 arrival.isPresent() ? awaiting(deployment.pending(), arrival.getAsLong()) : pending(deployment),
                 forgone(deployment));
     }
@@ -158,11 +160,10 @@ public record FleetView(
 
     private static String replacing(DeploymentState deployment) {
         List<Replica> flawed = flawed(deployment);
-        String rest = deployment.hang().isUnderWay() ? ", and starting no others before one works" : "";
         return flawed.isEmpty()
                 ? ""
-                : "replacing %d of its replicas%s: %s"
-                        .formatted(flawed.size(), rest, flawed.get(0).flaw());
+                : "replacing %d of its replicas: %s"
+                        .formatted(flawed.size(), flawed.get(0).flaw());
     }
 
     private static List<Replica> flawed(DeploymentState deployment) {

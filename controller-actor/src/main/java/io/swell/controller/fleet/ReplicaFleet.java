@@ -614,7 +614,9 @@ public final class ReplicaFleet {
 
     public FleetView of(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null ? FleetView.NOTHING : FleetView.of(state, hosts, latestMicros);
+        return state == null
+                ? FleetView.NOTHING
+                : FleetView.of(state, hosts, reconciler.permit(state, latestMicros), latestMicros);
     }
 
     /** Deployments that are deployed or have replicas, in order of name. */

@@ -51,7 +51,9 @@ final class FailureTest {
             scene.now = scene.fleet.dueMicros();
         }
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.UNHEALTHY);
-        assertThat(scene.view().detail()).matches("3 starts in a row failed, the last on [ab]:2551: no such file");
+        assertThat(scene.view().detail())
+                .matches(
+                        "3 starts in a row failed, the last on [ab]:2551: no such file; .* starts are repeated with pauses .*");
 
         scene.settleAndProgress();
 

@@ -84,7 +84,9 @@ final class RollingUpdateTest {
         scene.settle();
 
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.UPDATING);
-        assertThat(scene.view().detail()).isEqualTo("updating to version v2: 0 of 2 replicas run it, 2 an older one");
+        assertThat(scene.view().detail())
+                .isEqualTo(
+                        "updating to version v2: 0 of 2 replicas run it, 2 an older one; 1 replica waits: an update replaces a fifth of the replicas at a time");
     }
 
     @Test

@@ -215,6 +215,12 @@ public final class DeploymentReconciler {
         return new Situation(deployment, template.version(), Census.of(deployment, now), startsOneFirst, now);
     }
 
+    public StartLimit.Permit permit(DeploymentState deployment, long now) {
+        return isPlaced(deployment)
+                ? StartLimit.tightest(situation(deployment, deployment.template(), now))
+                : StartLimit.Permit.NOTHING_TO_START;
+    }
+
     public void drainAndTry(DeploymentState deployment, long now) {
         destinations.remove(deployment.id());
         if (isPlaced(deployment)) {

@@ -11,7 +11,6 @@ import io.swell.controller.fleet.hosts.HostNeed;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.NodeFilter;
-import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.fleet.hosts.Replica.LongStart;
 import io.swell.shared.config.ResourceAmounts;
@@ -121,14 +120,11 @@ final class HostChoice {
      */
     String shortage(DeploymentState deployment, Placement placement, Map<Size, String> full) {
         ReplicaTemplate template = deployment.template();
-        if (!placement.need().waives(NodeFilter.CPU_SATURATED)) {
-            return "the CPU of its nodes is saturated, and no other node has capacity";
-        }
-        if (!deployment.neighbours(template).equals(Neighbours.ORDINARY)) {
-            return "it needs a node without other deployments";
+        if (!placement.asksOnlyForSize()) {
+            return placement.shortage();
         }
         String known = full.get(Size.of(deployment));
-        String shortage = known == null ? shortage(template, placement) : known;
+        String shortage = known == null ? placement.shortage() : known;
         Map<ProcessId, String> unable = hosts.unable(template.version());
         if (unable.isEmpty()) {
             full.put(Size.of(deployment), shortage);
@@ -136,12 +132,6 @@ final class HostChoice {
         }
         return shortage + "; not on " + unable.size() + " of " + hosts.all().size() + " nodes: "
                 + unable.values().iterator().next();
-    }
-
-    private static String shortage(ReplicaTemplate template, Placement placement) {
-        return placement.objection() == NodeFilter.TOO_SMALL
-                ? "each needs a node with " + Packing.words(template.resources())
-                : placement.shortage();
     }
 
     /** A node of a pool on which the planner does not count comes after those that it has ordered instead. */

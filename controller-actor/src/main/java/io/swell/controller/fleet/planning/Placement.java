@@ -4,15 +4,18 @@ import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostNeed;
 import io.swell.controller.fleet.hosts.HostRank;
 import io.swell.controller.fleet.hosts.HostRank.Tenure;
+import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.NodeFilter;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +34,6 @@ final class Placement {
         this.need = need;
         placed.forEach(replica -> count(replica.host()));
         this.failuresOn = failuresOn;
-    }
-
-    HostNeed need() {
-        return need;
     }
 
     private void count(Host host) {
@@ -84,25 +83,42 @@ final class Placement {
         return chosen;
     }
 
-    /** What keeps the replica from the host that comes closest to taking it. */
-    NodeFilter objection() {
-        return hosts.stream()
-                .map(this::objection)
-                .max(Comparator.naturalOrder())
-                .orElse(NodeFilter.CLOSED);
-    }
-
     private NodeFilter objection(Host host) {
         return NodeFilter.first(need, host).orElse(NodeFilter.NO_CAPACITY);
     }
 
-    /** Why no host fits, in words. */
+    /**
+     * Why no host fits, in words: the objection to the host that comes closest. If a replica avoids a host that others could use, that is
+     * the reason instead.
+     */
     String shortage() {
-        return switch (objection()) {
-            case CLOSED, LACKS_CLASS, TOO_SMALL -> "no node takes replicas now";
-            case OTHER_NEIGHBOURS -> "all nodes are kept for other deployments";
+        NavigableSet<NodeFilter> objections = new TreeSet<>(Set.of(NodeFilter.CLOSED));
+        hosts.forEach(host -> objections.add(objection(host)));
+        if (objections.contains(NodeFilter.CPU_SATURATED)) {
+            return words(NodeFilter.CPU_SATURATED);
+        }
+        boolean keepsApart = objections.contains(NodeFilter.OTHER_NEIGHBOURS) && !isOrdinary();
+        return words(keepsApart ? NodeFilter.OTHER_NEIGHBOURS : objections.last());
+    }
+
+    private boolean isOrdinary() {
+        return need.neighbours().equals(Neighbours.ORDINARY);
+    }
+
+    /** Whether its shortage holds for all replicas of the same size. */
+    boolean asksOnlyForSize() {
+        return isOrdinary() && need.waives(NodeFilter.CPU_SATURATED);
+    }
+
+    private String words(NodeFilter objection) {
+        return switch (objection) {
+            case CLOSED, LACKS_CLASS -> "no node takes replicas now";
+            case TOO_SMALL -> "each needs a node with " + Packing.words(need.declared());
+            case OTHER_NEIGHBOURS ->
+                isOrdinary() ? "all nodes are kept for other deployments" : "it needs a node without other deployments";
             case HEAP_FULL -> "the heap of every node is full";
-            case CPU_SATURATED, NO_CAPACITY -> missingResources();
+            case CPU_SATURATED -> "the CPU of its nodes is saturated, and no other node has capacity";
+            case NO_CAPACITY -> missingResources();
         };
     }
 
@@ -120,7 +136,7 @@ final class Placement {
 
     private double mostFree(String name) {
         return hosts.stream()
-                .filter(host -> objection(host).compareTo(NodeFilter.OTHER_NEIGHBOURS) > 0)
+                .filter(host -> objection(host) == NodeFilter.NO_CAPACITY)
                 .mapToDouble(host -> host.free(name))
                 .max()
                 .orElse(0);

@@ -35,7 +35,18 @@ public enum StartLimit {
      * @param starts how many replicas may get a host now
      * @param held how many replicas wait because of the limit
      */
-    record Permit(int starts, StartLimit limit, int held) {}
+    public record Permit(int starts, StartLimit limit, int held) {
+
+        static final Permit NOTHING_TO_START = new Permit(0, NOT_NEEDED, 0);
+
+        /** For the status. Empty while replicas may start: if they do not, they lack a node. */
+        public String words(DeploymentState deployment) {
+            return held == 0 || (starts > 0 && limit != TAKES_TURNS)
+                    ? ""
+                    : "%d %s: %s"
+                            .formatted(held, held == 1 ? "replica waits" : "replicas wait", limit.words(deployment));
+        }
+    }
 
     /**
      * What the limits on nodes look at. Further attempts on a host where starts fail count as neither placed nor starting.
@@ -98,6 +109,21 @@ public enum StartLimit {
             case ALL_HANG -> ANY;
             // These pass by themselves, and usually sooner than a node starts.
             case SURGE, FIRST_START, TAKES_TURNS -> ANY;
+        };
+    }
+
+    private String words(DeploymentState deployment) {
+        return switch (this) {
+            case NOT_NEEDED -> "the load does not need more";
+            case ALL_HANG -> "none is added until a replica works";
+            case SURGE -> "an update replaces a fifth of the replicas at a time";
+            case BACKOFF ->
+                deployment.backoff().trouble().isEmpty()
+                        ? "too many are starting"
+                        : "after a failure, starts are repeated with pauses (start-backoff-max)";
+            case CRASH_SUSPECT -> "starts are limited while it may crash nodes";
+            case FIRST_START -> "code that has never run starts one replica first (start-one-first)";
+            case TAKES_TURNS -> "starts of unknown size, and those of suspects, take turns on their node";
         };
     }
 
