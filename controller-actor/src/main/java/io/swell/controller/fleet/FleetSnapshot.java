@@ -219,8 +219,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         int ending = deployment.count(
                 replica -> !replica.isServing() && replica.host().takesReplicas());
         int starting = deployment.count(Replica::isStarting) - attempts;
-        int replacements =
-                Math.min(outdated, deployment.pending() - Math.max(0, deployment.target() - placed)) - ending;
+        int target = deployment.hang().limit(deployment.target());
+        int replacements = Math.min(outdated, deployment.pending() - Math.max(0, target - placed)) - ending;
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
         ResourceAmounts declared =
                 deployment.trackRecord().withHeap(deployment.template().resources());

@@ -69,6 +69,7 @@ public record FleetView(
         }
         if (!slowStarts(deployment, now).isEmpty()
                 || !flawed(deployment).isEmpty()
+                || deployment.hang().awaitsAnswer()
                 || (deployment.pending() > 0 && !isNodeComing)
                 || isSuspected(deployment)) {
             return DeploymentHealth.DEGRADED;

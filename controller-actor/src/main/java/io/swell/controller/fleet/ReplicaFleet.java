@@ -5,6 +5,7 @@ import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.FleetTiming;
+import io.swell.controller.fleet.deployments.Hang;
 import io.swell.controller.fleet.deployments.Question;
 import io.swell.controller.fleet.deployments.ReplicaCounts;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -220,6 +222,11 @@ public final class ReplicaFleet {
     /** Sets the node pools, before the first host reports. */
     public void setSupply(NodeSupply pools) {
         hosts.setSupply(pools);
+    }
+
+    /** Sets where to look whether a deployment's calls are answered. */
+    public void setCalls(Function<DeploymentId, Hang.Calls> source) {
+        reconciler.setCalls(source);
     }
 
     /** Names this controller's process, which first starts avoid. */
@@ -467,7 +474,7 @@ public final class ReplicaFleet {
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiry().endsMicros(timing.orderTimeoutMicros()));
         next = Math.min(next, RollingUpdate.nextStuckMicros(deployment, latestMicros));
-        attention.schedule(deployment.id(), Math.min(next, deployment.hang().overMicros()));
+        attention.schedule(deployment.id(), Math.min(next, deployment.hang().dueMicros()));
         if (spreading.isMoving(deployment.id()) && !deployment.isMoving() && deployment.isAtRest()) {
             spreading.ended(deployment.id(), deployment.hasMoved());
         }

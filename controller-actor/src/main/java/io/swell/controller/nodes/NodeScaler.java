@@ -7,6 +7,7 @@ import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.deployments.Hang;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
@@ -87,6 +88,10 @@ public final class NodeScaler {
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
+        fleet.setCalls(id -> {
+            DeploymentLoad load = autoscaler.load().find(id);
+            return load == null ? Hang.Calls.NONE : new Hang.Calls(load.answers(), load.ongoing());
+        });
         if (planner.hasPools()) {
             fleet.setSupply(planner);
         }

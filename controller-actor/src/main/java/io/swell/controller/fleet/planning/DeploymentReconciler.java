@@ -2,6 +2,7 @@ package io.swell.controller.fleet.planning;
 
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.FleetTiming;
+import io.swell.controller.fleet.deployments.Hang;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.ReplicaTrial;
 import io.swell.controller.fleet.hosts.Host;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,7 @@ public final class DeploymentReconciler {
     /** For the present turn, hosts with room for the replacements of replicas on a closed host. */
     private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
 
+    private Function<DeploymentId, Hang.Calls> calls = any -> Hang.Calls.NONE;
     private long replicasNumbered;
     private boolean startsOneFirst;
 
@@ -97,6 +100,10 @@ public final class DeploymentReconciler {
 
     public void setStartOneFirst(boolean isOn) {
         startsOneFirst = isOn;
+    }
+
+    public void setCalls(Function<DeploymentId, Hang.Calls> source) {
+        calls = source;
     }
 
     public void setWorkers(DeploymentId deployment, boolean areWorkers) {
@@ -145,6 +152,7 @@ public final class DeploymentReconciler {
                     .observe(
                             deployment.replicas(Replica::isRunning),
                             deployment.count(Replica::isServing),
+                            calls.apply(deployment.id()),
                             timing.stableMicros(),
                             now);
             retire(

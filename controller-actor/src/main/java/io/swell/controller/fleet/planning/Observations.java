@@ -118,6 +118,9 @@ public final class Observations {
             deployment.trial().orElseThrow().failed(replica.flaw());
             return;
         }
+        if (!replica.flaw().isEmpty() && replica.isRunning()) {
+            deployment.hang().flawFound();
+        }
         if (!replica.flaw().isEmpty()
                 && replica.life() instanceof Running running
                 && !deployment.isOlder(replica)

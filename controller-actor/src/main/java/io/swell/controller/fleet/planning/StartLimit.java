@@ -106,7 +106,7 @@ public enum StartLimit {
                         ? purchase.placed() - purchase.starting() + Math.min(1, startsOfSuspect(purchase))
                         : ANY;
             case CRASH_SUSPECT -> (long) purchase.placed() + startsOfSuspect(purchase);
-            case ALL_HANG -> ANY;
+            case ALL_HANG -> purchase.deployment().hang().limit(ANY);
             // These pass by themselves, and usually sooner than a node starts.
             case SURGE, FIRST_START, TAKES_TURNS -> ANY;
         };
