@@ -87,6 +87,19 @@ class MeasuredHeapsTest {
         assertThat(cluster.platform().orders).isEqualTo(3);
     }
 
+    /** A host of version 0.5 divides what it has measured by replicas that it has not measured yet. */
+    @Test
+    void aSizeThatFallsWhileItsHostMeasuresIsNotBelieved() {
+        PooledCluster cluster = start(1, List.of(300)).run(30);
+        cluster.beforeReport = host -> host.heap = Optional.of(new HostHeap(
+                330, 30, 1_000, Map.of("m100", 300 / host.running("m100").size()), true, ""));
+
+        cluster.scale("m100", 4).run(10);
+
+        assertThat(running(cluster)).isEqualTo(2);
+        assertThat(cluster.fleet.of(new DeploymentId("m100")).detail()).contains("each needs memory 300 MiB");
+    }
+
     @Test
     void aGuessKeepsNoDeploymentFromTheOnlyNode() {
         assertThat(running(start(1, List.of(600, 0, 0)).run(30))).isEqualTo(3);

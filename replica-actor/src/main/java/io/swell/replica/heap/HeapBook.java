@@ -49,7 +49,10 @@ public final class HeapBook {
     /** What the threads of each deployment have allocated in starts that are not measured yet. */
     private final Map<DeploymentId, Long> unmeasured = new HashMap<>();
 
-    /** The same of all threads, since a start may use others. */
+    /** How many of each deployment's starts have ended, and are not in {@link #taken} yet. */
+    private final Map<DeploymentId, Integer> endedUnmeasured = new HashMap<>();
+
+    /** What all threads have allocated in such starts, since a start may use others. */
     private long allocated;
 
     private long beforeStarts;
@@ -96,6 +99,11 @@ public final class HeapBook {
         }
         byDeployment.forEach((deployment, bytes) -> unmeasured.merge(deployment, bytes + 1, Long::sum));
         allocated += all;
+    }
+
+    /** A start has ended. Until it is measured it does not count, or the replicas before it would seem smaller. */
+    public void started(DeploymentId deployment) {
+        endedUnmeasured.merge(deployment, 1, Integer::sum);
     }
 
     /** The share of the heap that further calls cannot count on. What may be old garbage counts up to a half. */
@@ -152,6 +160,7 @@ public final class HeapBook {
 
     private void forgetStarts() {
         unmeasured.clear();
+        endedUnmeasured.clear();
         allocated = 0;
     }
 
@@ -174,7 +183,8 @@ public final class HeapBook {
     public HostHeap report(ToIntFunction<DeploymentId> replicas, boolean isMeasuring, String otherLeak) {
         Map<String, Integer> sizes = new HashMap<>();
         taken.forEach((deployment, all) -> {
-            int each = mib(all / Math.max(1, replicas.applyAsInt(deployment)));
+            int measured = replicas.applyAsInt(deployment) - endedUnmeasured.getOrDefault(deployment, 0);
+            int each = mib(all / Math.max(1, measured));
             if (each > 0 && all >= NOTABLE / 2 * max) {
                 sizes.put(deployment.name(), each);
             }

@@ -48,6 +48,9 @@ final class HostMemory {
     private final Map<DeploymentId, String> versions = new HashMap<>();
 
     private boolean isCollecting;
+    /** Whether a start has ended during the collection, which may have missed much of what that start took. */
+    private boolean isCollectionStale;
+
     private boolean isLoading;
     private String threadLeak = "";
     private HostHeap reported;
@@ -87,6 +90,7 @@ final class HostMemory {
         DeploymentId deployment = replica.deployment();
         if (!phase.equals(Optional.of(ReplicaPhase.STARTING)) && starting.remove(replica)) {
             started.computeIfAbsent(deployment, first -> new HashSet<>()).add(replica);
+            book.started(deployment);
             if (starting.size() < FEW_STARTS) {
                 readStarts();
             }
@@ -109,7 +113,9 @@ final class HostMemory {
             own.put(deployment, Math.max(0, now - before));
             return now;
         });
-        book.starting(own, allocations.sinceLastReading());
+        long all = allocations.sinceLastReading();
+        book.starting(own, all);
+        isCollectionStale |= isCollecting && book.isNotable(all);
         boolean hasEnded = allocated
                 .keySet()
                 .retainAll(starting.stream().map(ReplicaId::deployment).collect(Collectors.toSet()));
@@ -150,7 +156,12 @@ final class HostMemory {
 
     void take(Measured measured) {
         isCollecting = false;
-        book.measured(measured.heap());
+        if (isCollectionStale) {
+            isCollectionStale = false;
+            collect();
+        } else {
+            book.measured(measured.heap());
+        }
     }
 
     /** See {@link HeapBook#fill}. */

@@ -45,6 +45,18 @@ class HeapBookTest {
     }
 
     @Test
+    void startsThatAreNotMeasuredYetDoNotShrinkTheSize() {
+        start(120, 150);
+        book.starting(Map.of(MODEL, 240 * MIB), 240 * MIB);
+        book.started(MODEL);
+        book.started(MODEL);
+        assertThat(report(3).replicaMib()).isEqualTo(Map.of("model", 120));
+
+        book.measured(new Collected(390 * MIB, true));
+        assertThat(report(3).replicaMib()).isEqualTo(Map.of("model", 120));
+    }
+
+    @Test
     void aNodeThatIsFullOfModelsDoesNotLeak() {
         for (int mib = 60; mib <= 900; mib += 30) {
             start(30, mib);

@@ -103,13 +103,14 @@ public final class DeploymentState {
         return backoff.hasEarlyCrashes() || !restraint().equals(Restraint.NONE);
     }
 
-    /** Takes the largest size that the hosts of its running replicas have measured. */
+    /** Takes the largest size that the hosts of its running replicas have measured. It is not lowered while one of them still measures. */
     public void measureHeap() {
         double bytes = replicas(Replica::isRunning).stream()
                 .mapToDouble(each -> each.host().heapOf(id))
                 .max()
                 .orElse(0);
-        if (trackRecord.measured(bytes)) {
+        boolean isFinal = count(each -> each.isRunning() && each.host().isMeasuring()) == 0;
+        if (trackRecord.measured(bytes, isFinal)) {
             holdAnew();
             attention.touchUnplaced();
         }

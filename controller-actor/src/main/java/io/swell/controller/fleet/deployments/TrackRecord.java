@@ -57,7 +57,8 @@ public final class TrackRecord {
     }
 
     /** Returns whether that is a change. */
-    boolean measured(double bytes) {
+    boolean measured(double reported, boolean isFinal) {
+        double bytes = isFinal ? reported : Math.max(reported, measuredBytes);
         boolean isChange = bytes != measuredBytes || isGuessed();
         measuredBytes = bytes;
         guessedBytes = 0;

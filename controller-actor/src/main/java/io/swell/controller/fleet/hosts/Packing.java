@@ -1,6 +1,7 @@
 package io.swell.controller.fleet.hosts;
 
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.protocol.hosts.HostHeap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ public final class Packing {
         return (free + TOLERANCE * Math.max(1, size)) / need;
     }
 
-    /** Such as {@code cpu 2, gpu 1}. */
+    /** Such as {@code cpu 2, memory 512 MiB}. */
     public static String words(ResourceAmounts resources) {
         return words(resources.amounts());
     }
@@ -29,8 +30,13 @@ public final class Packing {
     public static String words(Map<String, Double> amounts) {
         return new TreeMap<>(amounts)
                 .entrySet().stream()
-                        .map(amount -> amount.getKey() + " " + number(amount.getValue()))
+                        .map(amount -> amount.getKey() + " " + amount(amount.getKey(), amount.getValue()))
                         .collect(Collectors.joining(", "));
+    }
+
+    /** An amount of the resource with that name, with its unit. */
+    public static String amount(String name, double amount) {
+        return name.equals(MEMORY) ? number(Math.round(10 * amount / HostHeap.MIB) / 10.0) + " MiB" : number(amount);
     }
 
     private static String number(double amount) {

@@ -11,7 +11,6 @@ import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -242,15 +241,12 @@ public final class Pool {
             double offered = host.resources().amounts().getOrDefault(name, 0.0);
             if (Packing.roomFor(declared, offered, offered) < 1) {
                 String why = "node %s offers %s %s, but the pool declares %s"
-                        .formatted(host.node().id(), name, plain(offered), plain(declared));
+                        .formatted(
+                                host.node().id(), name, Packing.amount(name, offered), Packing.amount(name, declared));
                 backoff.halt(why, now);
                 retirements.roll.stop(why);
             }
         });
-    }
-
-    private static String plain(double amount) {
-        return BigDecimal.valueOf(amount).stripTrailingZeros().toPlainString();
     }
 
     /** Why the provider does not carry out orders; empty for no reason. */

@@ -15,6 +15,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.hosts.HostHeap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -118,12 +119,12 @@ final class PlacementTest {
 
     @Test
     void givesTheReasonIfNoSingleHostHasAllResources() {
-        host("a", new ResourceAmounts(Map.of("cpu", 4.0, "memory", 1.0)));
-        host("b", new ResourceAmounts(Map.of("cpu", 1.0, "memory", 4.0)));
-        ResourceAmounts need = new ResourceAmounts(Map.of("cpu", 2.5, "memory", 2.0));
+        host("a", new ResourceAmounts(Map.of("cpu", 4.0, "memory", 1.0 * HostHeap.MIB)));
+        host("b", new ResourceAmounts(Map.of("cpu", 1.0, "memory", 4.0 * HostHeap.MIB)));
+        ResourceAmounts need = new ResourceAmounts(Map.of("cpu", 2.5, "memory", 2.0 * HostHeap.MIB));
 
         assertThat(choices(need, 1)).containsExactly("nowhere");
-        assertThat(placement(need).shortage()).isEqualTo("no node has cpu 2.5, memory 2 free together");
+        assertThat(placement(need).shortage()).isEqualTo("no node has cpu 2.5, memory 2 MiB free together");
     }
 
     private Host host(String name, ResourceAmounts resources) {
