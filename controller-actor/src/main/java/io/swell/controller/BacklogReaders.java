@@ -38,8 +38,6 @@ final class BacklogReaders {
     /** A deployment without offers for so long is no worker any more. */
     private static final long FORGOTTEN_MICROS = TimeUnit.MINUTES.toMicros(2);
 
-    private static final QueueLimits UNREAD = QueueLimits.unknown("no process reads the backlog");
-
     /** The reader of one deployment. */
     private static final class Reader {
         @Nullable
@@ -223,7 +221,9 @@ final class BacklogReaders {
 
     private void dismiss(DeploymentId id, Reader reader) {
         reader.ref = null;
-        autoscaler.limit(id, UNREAD);
+        DeploymentConfig config = state.specs().config(id);
+        WorkerTraits traits = config != null && config.hosted() ? reader.flow.traits("", 0) : WorkerTraits.NONE;
+        autoscaler.limit(id, QueueLimits.unknown("no process reads the backlog", traits));
     }
 
     private void forget(DeploymentId id, Reader reader) {
