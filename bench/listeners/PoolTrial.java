@@ -46,6 +46,7 @@ record PoolTrial(TestBroker broker, Path folder) {
                 "application=" + broker.application().getName(),
                 "notes=" + Files.createFile(folder.resolve("notes")),
                 "akka.cluster.failure-detector.acceptable-heartbeat-pause=20s", // JVMs that start take the CPU
+                "swell.longest-job=2m",
                 "swell.replica-host.resources.cpu=0.5", // too little for a replica
                 "swell.deployments.invoices.resources.cpu=1",
                 ListenerNode.SCALING + "share-when-quiet=false",

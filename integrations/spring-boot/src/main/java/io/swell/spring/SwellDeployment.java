@@ -17,7 +17,8 @@ import org.springframework.stereotype.Component;
  * qualifiers and order. With {@code swell.enabled=false}, and in a test slice, it is a plain bean.
  *
  * <p>It can also stand beside {@code @RabbitListener}, {@code @SqsListener} or {@code @KafkaListener}, on a method of a plain singleton.
- * Each replica is then one listener container, and the listener's concurrency is the default of {@link #maxOngoingRequests}.
+ * If the listener is a class, it stands on that class, its {@code @Bean} method or a handler, and the bean stays a singleton. Each replica is
+ * then one listener container, and the listener's concurrency is the default of {@link #maxOngoingRequests}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

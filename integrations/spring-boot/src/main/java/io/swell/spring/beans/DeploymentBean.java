@@ -11,7 +11,17 @@ import io.swell.worker.QueueWorker;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -25,10 +35,24 @@ import org.springframework.util.ClassUtils;
 public record DeploymentBean(
         SwellDeployment annotation, String name, Class<?> type, AnnotatedElement source, Optional<Class<?>> service) {
 
+    private static final String CLOUD_STREAM = "org.springframework.cloud.stream.function.StreamBridge";
+    private static final Set<String> LISTENERS = Set.of("RabbitListener", "KafkaListener", "SqsListener");
+
+    /** Whether the class is a message listener. Its bean stays a singleton, and each replica is a container. */
+    public static boolean isListener(@Nullable Class<?> type) {
+        return type != null
+                && MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY).stream()
+                        .anyMatch(each -> LISTENERS.contains(each.getType().getSimpleName()));
+    }
+
     /** @throws IllegalArgumentException if the type can be no deployment */
-    static Optional<Class<?>> serviceOf(Class<?> type) {
+    static Optional<Class<?>> serviceOf(Class<?> type, @Nullable ClassLoader classes) {
         if (RequestHandler.class.isAssignableFrom(type) || QueueWorker.class.isAssignableFrom(type)) {
             return Optional.empty();
+        } else if (isFunction(type) && ClassUtils.isPresent(CLOUD_STREAM, classes)) {
+            throw new IllegalArgumentException(
+                    "a function of Spring Cloud Stream cannot be scaled, since its binder creates the containers;"
+                            + " use @RabbitListener, @KafkaListener or @SqsListener, or give a service an interface of its own");
         } else if (type.isInterface()) {
             return Optional.of(type);
         }
@@ -42,6 +66,14 @@ public record DeploymentBean(
                             ? ""
                             : "; interfaces of Java and Spring and those without methods do not count: " + others));
         }));
+    }
+
+    private static boolean isFunction(Class<?> type) {
+        return Stream.of(Consumer.class, Function.class, BiConsumer.class, BiFunction.class, Supplier.class)
+                        .anyMatch(function -> function.isAssignableFrom(type))
+                && (type.isInterface()
+                        ? type.getName().startsWith("java.")
+                        : ServiceDescription.interfaceOf(type).isEmpty());
     }
 
     public String deployment() {

@@ -71,7 +71,7 @@ public final class DeploymentBeans implements BeanDefinitionRegistryPostProcesso
             SwellDeployment annotation = beans.getBeanDefinition(name).isAbstract()
                     ? null
                     : beans.findAnnotationOnBean(name, SwellDeployment.class, false);
-            if (annotation != null) {
+            if (annotation != null && !DeploymentBean.isListener(beans.getType(name, false))) {
                 try {
                     adopt(name, annotation, beans);
                 } catch (IllegalArgumentException e) {
@@ -110,7 +110,11 @@ public final class DeploymentBeans implements BeanDefinitionRegistryPostProcesso
         }
         Method method = ((RootBeanDefinition) beans.getMergedBeanDefinition(name)).getResolvedFactoryMethod();
         DeploymentBean bean = new DeploymentBean(
-                annotation, name, type, method == null ? type : method, DeploymentBean.serviceOf(type));
+                annotation,
+                name,
+                type,
+                method == null ? type : method,
+                DeploymentBean.serviceOf(type, beans.getBeanClassLoader()));
         DeploymentBean other = byDeployment.putIfAbsent(bean.deployment(), bean);
         if (other != null) {
             throw new IllegalArgumentException("the beans " + other.name() + " and " + name

@@ -52,6 +52,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     /** Gets the application's registries at the start. Asking for them earlier is a cycle if a meter's bean has a client. */
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
 
+    private final boolean hasPools;
     private final Swell swell;
     private final DeploymentStates states;
     private volatile boolean isRunning;
@@ -97,6 +98,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
                     .orderedStream()
                     .forEach(customizer -> customizer.customize(node));
             this.swell = node.start();
+            this.hasPools = !settings.get().getObject("swell.node-pools").isEmpty();
         } catch (RuntimeException e) {
             instances.contextStarted(false);
             throw new StartRefused(String.valueOf(e.getMessage()), e);
@@ -132,7 +134,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         interceptors.findAll();
         checks.afterSingletons(swell, broken);
         listeners.start(
-                swell.configuredDeployments(), checks.node().outsideTest().isPresent());
+                swell.configuredDeployments(), checks.node().outsideTest().isPresent(), hasPools);
         isRunning = true;
         instances.contextStarted(true);
     }
@@ -141,8 +143,11 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
         boolean isOwnContext = beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory());
-        if (isOwnContext
-                && !swell.system().getWhenTerminated().toCompletableFuture().isDone()) {
+        if (!isOwnContext) {
+            return;
+        }
+        listeners.close();
+        if (!swell.system().getWhenTerminated().toCompletableFuture().isDone()) {
             swell.beginLeaving().toCompletableFuture().join();
         }
     }

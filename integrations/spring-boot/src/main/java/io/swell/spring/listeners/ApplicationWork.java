@@ -79,7 +79,7 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
     /** The libraries' registries share this property, but no interface. */
     private static Stream<Lifecycle> registeredIn(Object registry) {
         return property(registry, "listenerContainers")
-                .filter(Lifecycle.class::isInstance)
+                .filter(container -> container instanceof Lifecycle && !(container instanceof BrokerAdapter.Registered))
                 .map(Lifecycle.class::cast);
     }
 

@@ -1,14 +1,11 @@
 package io.swell.spring.listeners;
 
 import io.swell.worker.Backlog;
-import io.swell.worker.QueueConsumer.Deliveries;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Creates the containers of one listener with the application's own factory, and reads its backlog. A constructor throws {@link
@@ -16,18 +13,50 @@ import org.springframework.util.ReflectionUtils;
  */
 interface BrokerAdapter {
 
+    /** Marks the container that stands for a scaled listener in Spring's registry. It consumes nothing itself. */
+    interface Registered extends SmartLifecycle {}
+
+    Registered registered();
+
     /** The concurrency that the listener would have without Swell. */
     int concurrency();
 
     PrefetchSetting prefetch();
 
-    /** A container that is not started yet, and that runs its jobs through {@code deliveries}. One call at a time. */
-    SmartLifecycle newContainer(Deliveries deliveries, int prefetch) throws Exception;
+    /** A container that is not started yet, and that runs its jobs through {@code replica}. One call at a time. */
+    SmartLifecycle newContainer(ReplicaContainer replica) throws Exception;
 
-    /** Throws if the broker or a queue is missing. */
+    /** Throws if nothing can be read. */
     Backlog backlog(int slots) throws Exception;
 
     default void closeBacklog() {}
+
+    /** The queues that the application can change at run time. Containers are replaced when it does. */
+    default List<String> queues() {
+        return List.of();
+    }
+
+    default boolean isPaused() {
+        return false;
+    }
+
+    /** Applies the application's pauses to a container; called before its start, and repeatedly afterwards. */
+    default void applyPauses(SmartLifecycle container) {}
+
+    /** Whether a container that no longer runs has yet to publish why. */
+    default boolean isStopping(SmartLifecycle container) {
+        return false;
+    }
+
+    /** Whether the broker counts a returned message as a delivery, of which it may allow only a few. */
+    default boolean countsReturns() {
+        return false;
+    }
+
+    /** Why the last replica must stay, as far as this JVM knows; empty if it may stop. Does not block. */
+    default String needsReplica() {
+        return "";
+    }
 
     /**
      * The setting that limits how many messages a consumer holds.
@@ -36,27 +65,16 @@ interface BrokerAdapter {
      * @param isFixed whether Swell must leave it as it is
      * @param timeout after which the broker gives those messages to another consumer
      */
-    record PrefetchSetting(String name, int value, boolean isFixed, Optional<BrokerTimeout> timeout) {}
+    record PrefetchSetting(String name, int value, boolean isFixed, Optional<BrokerTimeout> timeout) {
+
+        PrefetchSetting fixed() {
+            return new PrefetchSetting(name, value, true, timeout);
+        }
+    }
 
     record BrokerTimeout(String name, Duration value) {}
 
-    /** An advice that runs a call as a job. Its argument at this position is the message or the batch. */
-    static MethodInterceptor counting(Deliveries deliveries, String method, int position) {
-        return call -> {
-            if (!call.getMethod().getName().equals(method)) {
-                return call.proceed();
-            }
-            return deliveries.<@Nullable Object>run(count(call.getArguments()[position]), () -> {
-                try {
-                    return call.proceed();
-                } catch (Throwable e) {
-                    ReflectionUtils.rethrowException(e);
-                    throw new AssertionError(e);
-                }
-            });
-        };
-    }
-
+    /** The number of messages in a message or a batch. */
     static int count(Object delivered) {
         return delivered instanceof Iterable<?> batch
                 ? (int) StreamSupport.stream(batch.spliterator(), false).count()

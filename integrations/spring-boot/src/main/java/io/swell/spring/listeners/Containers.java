@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 
@@ -21,17 +19,25 @@ final class Containers {
 
     /** Blocks until the container's last job is acknowledged. */
     static void finish(Lifecycle container) {
+        stop(container, false).join();
+    }
+
+    /**
+     * Completes when the container's last job is acknowledged.
+     *
+     * @param runsHeld whether a container of RabbitMQ runs its prefetched messages instead of returning them
+     */
+    static CompletableFuture<Void> stop(Lifecycle container, boolean runsHeld) {
         if (extendsContainerOf("org.springframework.amqp.rabbit", container)) {
-            Rabbit.finish(container);
+            return Rabbit.stop(container, runsHeld);
         } else if (extendsContainerOf("org.springframework.jms", container)) {
-            Jms.finish(container);
+            return onOwnThread(() -> Jms.finish(container));
         } else if (extendsContainerOf("io.awspring.cloud.sqs", container)) {
-            finishSqs(container);
+            return onOwnThread(() -> finishSqs(container));
         } else if (container instanceof SmartLifecycle smart) {
-            awaitCallback(smart); // Kafka's stop() would return after 10 s
-        } else {
-            container.stop();
+            return withCallback(smart); // Kafka's stop() would return after 10 s
         }
+        return onOwnThread(container::stop);
     }
 
     private static boolean extendsContainerOf(String library, Object container) {
@@ -44,36 +50,40 @@ final class Containers {
                 .map(Class::getName);
     }
 
-    private static void awaitCallback(SmartLifecycle container) {
+    private static CompletableFuture<Void> withCallback(SmartLifecycle container) {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
         container.stop(() -> stopped.complete(null));
-        stopped.join();
+        return stopped;
+    }
+
+    private static CompletableFuture<Void> onOwnThread(Runnable blocking) {
+        return CompletableFuture.runAsync(blocking, task -> {
+            Thread thread = new Thread(task, "swell-stop-container");
+            thread.setDaemon(true);
+            thread.start();
+        });
     }
 
     /** The options of a running container cannot be changed; its sources have a copy of {@code listenerShutdownTimeout}. */
     private static void finishSqs(Lifecycle container) {
-        try {
-            Collection<?> sources =
-                    Fields.find(container, "messageSources", Collection.class).orElse(List.of());
-            sources.forEach(source -> new DirectFieldAccessor(source).setPropertyValue("shutdownTimeout", UNLIMITED));
-        } finally {
-            container.stop();
-        }
+        Collection<?> sources =
+                SpringField.SQS_SOURCES.find(container, Collection.class).orElse(List.of());
+        sources.forEach(source -> SpringField.SQS_SOURCE_TIMEOUT.set(source, UNLIMITED));
+        container.stop();
     }
 
     private static final class Rabbit {
 
-        static void finish(Lifecycle any) {
+        static CompletableFuture<Void> stop(Lifecycle any, boolean runsHeld) {
             var container = (org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer) any;
             container.setShutdownTimeout(UNLIMITED.toMillis());
             container.setForceStop(false); // with it, idle consumers spin or wait for the whole timeout
-            boolean neverCallsBack = container instanceof DirectMessageListenerContainer
-                    && !Fields.get(container, "started", Boolean.class);
-            if (neverCallsBack || container.getAcknowledgeMode().isAutoAck()) {
-                container.stop(); // runs the prefetched messages, of which the broker has no copy
-            } else {
-                awaitCallback(container); // returns them to the queue
-            }
+            boolean callsBack =
+                    SpringField.DIRECT_STARTED.find(container, Boolean.class).orElse(true);
+            // With automatic acknowledgements, the broker has no copy of the prefetched messages.
+            return runsHeld || !callsBack || container.getAcknowledgeMode().isAutoAck()
+                    ? onOwnThread(container::stop)
+                    : withCallback(container);
         }
     }
 

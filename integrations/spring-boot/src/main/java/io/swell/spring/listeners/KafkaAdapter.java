@@ -1,19 +1,27 @@
 package io.swell.spring.listeners;
 
-import static io.swell.spring.listeners.ListenerMethod.require;
+import static io.swell.spring.listeners.AnnotatedListener.require;
 
 import io.swell.kafka.KafkaQueue;
 import io.swell.worker.Backlog;
-import io.swell.worker.QueueConsumer.Deliveries;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
@@ -23,13 +31,22 @@ import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistrar;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
-import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.event.ConsumerStartedEvent;
+import org.springframework.kafka.event.ConsumerStoppedEvent;
+import org.springframework.kafka.event.ConsumerStoppedEvent.Reason;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
+import org.springframework.kafka.listener.ConsumerSeekAware;
+import org.springframework.kafka.listener.ContainerGroupSequencer;
 import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.listener.adapter.KafkaBackoffAwareMessageListenerAdapter;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.CollectionUtils;
-import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -57,49 +74,68 @@ final class KafkaAdapter implements BrokerAdapter {
                 @Override
                 public void registerListenerContainer(
                         KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory, boolean starts) {
-                    if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> own
-                            && listeners.takes(
-                                    own.getBean(), own.getMethod(), () -> new KafkaAdapter(own, factory, context)))) {
-                        springs.registerListenerContainer(endpoint, factory, starts);
+                    if (endpoint instanceof MethodKafkaListenerEndpoint<?, ?> own) {
+                        Optional<ScaledListener> scaled = listeners.of(own.getBean(), own.getMethod());
+                        if (scaled.isPresent()) {
+                            listeners
+                                    .adopt(
+                                            scaled.get(),
+                                            containers -> new KafkaAdapter(own, factory, containers, context))
+                                    .ifPresent(registered ->
+                                            springs.registerListenerContainer(own, factoryOf(registered), starts));
+                            return;
+                        }
                     }
+                    springs.registerListenerContainer(endpoint, factory, starts);
                 }
             });
             listeners.afterRegistration(() -> registrar.setEndpointRegistry(springs));
         }
+
+        private static KafkaListenerContainerFactory<?> factoryOf(SmartLifecycle container) {
+            return ProxyFactory.getProxy(KafkaListenerContainerFactory.class, (MethodInterceptor) call -> container);
+        }
     }
 
-    private final KafkaListenerEndpoint endpoint;
+    private final MethodKafkaListenerEndpoint<?, ?> endpoint;
     private final KafkaListenerContainerFactory<?> factory;
     private final ApplicationContext context;
-
-    /** Never started; it shows the settings. */
-    private final ConcurrentMessageListenerContainer<?, ?> sample;
-
+    private final RegisteredKafka<?, ?> registered;
     private final Map<String, Object> settings;
 
-    /** Never started either; it reads the lag, and keeps the group's offsets while there is no replica. */
+    /** Never started; it reads the lag, and keeps the group's offsets while there is no replica. */
     private KafkaQueue<?, ?> lag;
 
     private KafkaAdapter(
-            KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory, ApplicationContext context) {
+            MethodKafkaListenerEndpoint<?, ?> endpoint,
+            KafkaListenerContainerFactory<?> factory,
+            ReplicaContainers containers,
+            ApplicationContext context) {
         this.endpoint = endpoint;
         this.factory = factory;
         this.context = context;
-        Object container = factory.createListenerContainer(endpoint);
+        Object plain = factory.createListenerContainer(endpoint);
         require(
-                container instanceof ConcurrentMessageListenerContainer,
+                plain instanceof ConcurrentMessageListenerContainer,
                 "its factory must be a ConcurrentKafkaListenerContainerFactory");
-        this.sample = (ConcurrentMessageListenerContainer<?, ?>) container;
-        ConsumerFactory<?, ?> consumers = Fields.get(sample, "consumerFactory", ConsumerFactory.class);
-        this.settings = new HashMap<>(consumers.getConfigurationProperties());
-        ContainerProperties properties = sample.getContainerProperties();
+        this.registered = new RegisteredKafka<>((ConcurrentMessageListenerContainer<?, ?>) plain, containers);
+        this.settings = new HashMap<>(registered.consumerSettings());
+        ContainerProperties properties = registered.getContainerProperties();
         CollectionUtils.mergePropertiesIntoMap(properties.getKafkaConsumerProperties(), settings);
 
+        require(
+                endpoint.getMainListenerId() == null
+                        && !(properties.getMessageListener() instanceof KafkaBackoffAwareMessageListenerAdapter),
+                "a RetryTopicConfiguration for its topic" + AnnotatedListener.HAS_RETRY_TOPICS);
+        require(
+                !StringUtils.hasText(endpoint.getGroup())
+                        || context.getBeanNamesForType(ContainerGroupSequencer.class).length == 0,
+                "a ContainerGroupSequencer waits for idle events of its container, which replicas do not publish");
         require(
                 properties.getTopicPartitions() == null,
                 "it assigns partitions itself, so each replica would get every record");
         require(properties.getTopicPattern() == null, "the lag of a topicPattern is not read; name the topics");
-        require(StringUtils.hasText(sample.getGroupId()), "it needs a groupId");
+        require(StringUtils.hasText(registered.getGroupId()), "it needs a groupId");
         require(
                 settings.get("group.instance.id") == null,
                 "replicas with the same group.instance.id would fence each other");
@@ -114,7 +150,7 @@ final class KafkaAdapter implements BrokerAdapter {
     /** With Kafka's own defaults, where those of {@link KafkaQueue} differ. */
     private KafkaQueue<?, ?> newLagReader() {
         Map<String, Object> reader = new HashMap<>(settings);
-        reader.put("group.id", sample.getGroupId());
+        reader.put("group.id", registered.getGroupId());
         reader.put("key.deserializer", ByteArrayDeserializer.class);
         reader.put("value.deserializer", ByteArrayDeserializer.class);
         reader.putIfAbsent("auto.offset.reset", "latest");
@@ -124,28 +160,66 @@ final class KafkaAdapter implements BrokerAdapter {
         return new KafkaQueue<>(reader, endpoint.getTopics().toArray(String[]::new));
     }
 
-    static int concurrencyOf(ListenerMethod.Attributes listener) {
+    static int concurrencyOf(AnnotatedListener.Attributes listener) {
         return listener.number("concurrency")
-                .or(() -> Fields.find(
-                        listener.bean("containerFactory", "kafkaListenerContainerFactory"),
-                        "concurrency",
-                        Integer.class))
+                .or(() -> SpringField.KAFKA_FACTORY_CONCURRENCY.find(
+                        listener.bean("containerFactory", "kafkaListenerContainerFactory"), Integer.class))
                 .orElse(1);
     }
 
     @Override
-    public int concurrency() {
-        return sample.getConcurrency();
+    public Registered registered() {
+        return registered;
     }
 
     @Override
+    public int concurrency() {
+        return registered.getConcurrency();
+    }
+
+    /** Smaller polls would shrink batches and multiply pauses, and each change is a rebalance, at which a listener may seek. */
+    @Override
     public PrefetchSetting prefetch() {
-        boolean isBatchSize = sample.getContainerProperties().getMessageListener() instanceof BatchMessageListener;
+        ContainerProperties properties = registered.getContainerProperties();
+        boolean isFixed = settings.containsKey(POLL_RECORDS)
+                || properties.getMessageListener() instanceof BatchMessageListener
+                || properties.getIdleBetweenPolls() > 0
+                || properties.getAckMode() == AckMode.MANUAL
+                || properties.getAckMode() == AckMode.MANUAL_IMMEDIATE
+                || maySeek();
         return new PrefetchSetting(
                 POLL_RECORDS,
                 number(POLL_RECORDS),
-                isBatchSize || settings.containsKey(POLL_RECORDS),
+                isFixed,
                 Optional.of(new BrokerTimeout(POLL_INTERVAL, Duration.ofMillis(number(POLL_INTERVAL)))));
+    }
+
+    private boolean maySeek() {
+        return endpoint.getBean() instanceof ConsumerSeekAware
+                || registered.getContainerProperties().getConsumerRebalanceListener()
+                        instanceof ConsumerAwareRebalanceListener;
+    }
+
+    @Override
+    public String needsReplica() {
+        return maySeek()
+                ? "the listener may seek, which needs a consumer and could skip the records that wake one"
+                : "";
+    }
+
+    @Override
+    public boolean isPaused() {
+        return registered.isPauseRequested();
+    }
+
+    @Override
+    public void applyPauses(SmartLifecycle container) {
+        registered.applyPauses((MessageListenerContainer) container);
+    }
+
+    @Override
+    public boolean isStopping(SmartLifecycle container) {
+        return ((MessageListenerContainer) container).isChildRunning();
     }
 
     private int number(String key) {
@@ -154,26 +228,58 @@ final class KafkaAdapter implements BrokerAdapter {
     }
 
     @Override
-    public SmartLifecycle newContainer(Deliveries deliveries, int pollRecords) {
+    public SmartLifecycle newContainer(ReplicaContainer replica) {
         var container = (ConcurrentMessageListenerContainer<?, ?>) factory.createListenerContainer(endpoint);
-        container.setConcurrency(deliveries.slots());
+        container.setConcurrency(replica.slots());
+        container.setApplicationContext(LastingTimers.in(context));
         ContainerProperties properties = container.getContainerProperties();
         properties.setStopImmediate(true);
+        properties.setRestartAfterAuthExceptions(false); // the replica starts a new container instead
         Map<String, Object> shared = new HashMap<>();
         CollectionUtils.mergePropertiesIntoMap(properties.getKafkaConsumerProperties(), shared);
         Properties own = new Properties();
         own.putAll(shared);
-        own.setProperty(POLL_RECORDS, String.valueOf(pollRecords));
+        own.setProperty(POLL_RECORDS, String.valueOf(replica.prefetch()));
         properties.setKafkaConsumerProperties(own);
-        properties.setAdviceChain(ObjectUtils.addObjectToArray(
-                properties.getAdviceChain(), BrokerAdapter.counting(deliveries, "onMessage", 0), 0));
+        Object clientId =
+                StringUtils.hasText(properties.getClientId()) ? properties.getClientId() : settings.get("client.id");
+        if (clientId != null && replica.number() > 0) {
+            properties.setClientId(clientId + "-r" + replica.number()); // the id names a consumer's metrics
+        }
+        properties.setMessageListener(counting(properties.getMessageListener(), replica));
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ConsumerStartedEvent) {
-                deliveries.recovered();
+                replica.recovered();
+            } else if (event instanceof ConsumerStoppedEvent stopped && stopped.getReason() != Reason.NORMAL) {
+                replica.aborted();
             }
             context.publishEvent(event);
         });
         return container;
+    }
+
+    /** Not an advice, which would hide the listener's class from the container, and so change or lose its observations. */
+    private static Object counting(Object listener, ReplicaContainer replica) {
+        Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
+        interfaces.add(DelegatingMessageListener.class);
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "getDelegate" -> listener;
+            case "onMessage" ->
+                replica.<@Nullable Object>run(
+                        BrokerAdapter.count(arguments[0]), () -> invoke(listener, method, arguments));
+            default -> invoke(listener, method, arguments);
+        };
+        return Proxy.newProxyInstance(
+                listener.getClass().getClassLoader(), ClassUtils.toClassArray(interfaces), handler);
+    }
+
+    private static @Nullable Object invoke(Object listener, Method method, Object[] arguments) throws Exception {
+        try {
+            return method.invoke(listener, arguments);
+        } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowException(e.getTargetException());
+            throw new AssertionError(e);
+        }
     }
 
     @Override

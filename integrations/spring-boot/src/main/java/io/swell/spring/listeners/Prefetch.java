@@ -5,47 +5,63 @@ import java.time.Duration;
 
 /**
  * Chooses how many messages a consumer holds, from the time that jobs take. Held messages are out of reach for new replicas, but
- * with only one, a short job waits for a round trip to the broker. A change restarts the containers, so only a large one is made.
+ * with only one, a short job waits for a round trip to the broker. A change replaces the containers, so only a large one is made.
  * Thread-safe.
  */
 final class Prefetch {
 
     /** Work that a consumer should hold, in seconds: many round trips, and little beside the start of a replica. */
-    private static final double AIM = 0.25;
+    private static final double AIM = 1;
 
     /** Work at which the prefetch is lowered, in seconds. */
-    private static final double TOO_MUCH = 5;
+    private static final double TOO_MUCH = 10;
 
     private static final int SMALLEST_RISE = 8;
 
     /** The mean is that of about so many messages, so that a rare long job is remembered. */
     private static final int MEMORY = 1_000;
 
-    /** The first jobs of a JVM are slow. The mean counts after so many messages, or after {@link #TOO_MUCH} work. */
+    /** The first jobs of a JVM are slow. The mean counts after so many messages, or after {@link #ENOUGH_SECONDS} of work. */
     private static final int ENOUGH = 100;
+
+    private static final double ENOUGH_SECONDS = 5;
 
     private final PrefetchSetting setting;
     private int current;
     private long messages;
     private double meanSeconds;
 
+    /** For how many more messages the application's value stays. */
+    private int restoredFor;
+
     Prefetch(PrefetchSetting setting) {
         this.setting = setting;
         this.current = setting.isFixed() ? setting.value() : 1;
+    }
+
+    PrefetchSetting setting() {
+        return setting;
     }
 
     synchronized void ended(int count, long nanos) {
         if (count > 0) {
             messages = Math.min(MEMORY, messages) + count;
             meanSeconds += (nanos / 1e9 - count * meanSeconds) / messages;
+            restoredFor = Math.max(0, restoredFor - count);
         }
     }
 
+    /** Returns to the application's value, until {@link #MEMORY} messages have succeeded without another call. */
+    synchronized void restore() {
+        current = setting.value();
+        restoredFor = MEMORY;
+    }
+
     synchronized int choose() {
-        if (!setting.isFixed() && isMeasured()) {
-            int wanted = (int) Math.max(1, Math.min(setting.value(), AIM / meanSeconds));
-            if (wanted >= SMALLEST_RISE * current || current * meanSeconds > TOO_MUCH) {
-                current = wanted;
+        if (!setting.isFixed() && restoredFor == 0 && isMeasured()) {
+            double wanted = AIM / meanSeconds;
+            if (wanted >= (double) SMALLEST_RISE * current || current * meanSeconds > TOO_MUCH) {
+                current = (int) Math.max(1, Math.min(setting.value(), wanted));
             }
         }
         return current;
@@ -56,7 +72,12 @@ final class Prefetch {
         return isMeasured() ? Duration.ofMillis(Math.round(current * meanSeconds * 1_000)) : Duration.ZERO;
     }
 
+    /** Whether so many messages are known to take only seconds, or are just the one that runs. */
+    synchronized boolean isLittle(int count) {
+        return count == 1 || (isMeasured() && count * meanSeconds <= TOO_MUCH);
+    }
+
     private boolean isMeasured() {
-        return messages >= ENOUGH || messages * meanSeconds > TOO_MUCH;
+        return messages >= ENOUGH || messages * meanSeconds > ENOUGH_SECONDS;
     }
 }

@@ -1,21 +1,29 @@
 package io.swell.spring.listeners;
 
-import static io.swell.spring.listeners.ListenerMethod.require;
-import static java.util.Objects.requireNonNull;
+import static io.swell.spring.listeners.AnnotatedListener.require;
+import static io.swell.spring.listeners.SpringField.DIRECT_CONSUMERS;
+import static io.swell.spring.listeners.SpringField.DIRECT_FACTORY_CONSUMERS;
+import static io.swell.spring.listeners.SpringField.RABBIT_ADVICE;
+import static io.swell.spring.listeners.SpringField.RABBIT_EXCLUSIVE;
+import static io.swell.spring.listeners.SpringField.RABBIT_FACTORY_PREFETCH;
+import static io.swell.spring.listeners.SpringField.RABBIT_PREFETCH;
+import static io.swell.spring.listeners.SpringField.SIMPLE_CONSUMERS;
+import static io.swell.spring.listeners.SpringField.SIMPLE_FACTORY_CONSUMERS;
+import static io.swell.spring.listeners.SpringField.SIMPLE_FACTORY_MAX_CONSUMERS;
+import static io.swell.spring.listeners.SpringField.SIMPLE_MAX_CONSUMERS;
 
 import io.swell.worker.Backlog;
-import io.swell.worker.QueueConsumer.Deliveries;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
-import org.springframework.amqp.core.Declarables;
-import org.springframework.amqp.core.Queue;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.config.RabbitListenerConfigUtils;
-import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.ConsumeOkEvent;
 import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
@@ -26,9 +34,9 @@ import org.springframework.amqp.rabbit.listener.RabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistrar;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** A {@code @RabbitListener}. Its backlog is the ready messages of its queues, which leave out the prefetched ones. */
@@ -52,14 +60,28 @@ final class RabbitAdapter implements BrokerAdapter {
                 @Override
                 public void registerListenerContainer(
                         RabbitListenerEndpoint endpoint, RabbitListenerContainerFactory<?> factory, boolean starts) {
-                    if (!(endpoint instanceof MethodRabbitListenerEndpoint own
-                            && listeners.takes(
-                                    own.getBean(), own.getMethod(), () -> new RabbitAdapter(own, factory, context)))) {
-                        springs.registerListenerContainer(endpoint, factory, starts);
+                    if (endpoint instanceof MethodRabbitListenerEndpoint own) {
+                        Optional<ScaledListener> scaled = listeners.of(own.getBean(), own.getMethod());
+                        if (scaled.isPresent()) {
+                            listeners
+                                    .adopt(
+                                            scaled.get(),
+                                            containers -> new RabbitAdapter(own, factory, containers, context))
+                                    .ifPresent(registered ->
+                                            springs.registerListenerContainer(own, factoryOf(registered), starts));
+                            return;
+                        }
                     }
+                    springs.registerListenerContainer(endpoint, factory, starts);
                 }
             });
             listeners.afterRegistration(() -> registrar.setEndpointRegistry(springs));
+        }
+
+        /** A lambda would not link with Spring AMQP 4.1, where the method has another result type. */
+        private static RabbitListenerContainerFactory<?> factoryOf(SmartLifecycle container) {
+            return ProxyFactory.getProxy(RabbitListenerContainerFactory.class, (MethodInterceptor)
+                    call -> call.getMethod().getName().equals("createListenerContainer") ? container : null);
         }
     }
 
@@ -69,16 +91,15 @@ final class RabbitAdapter implements BrokerAdapter {
     private final AbstractRabbitListenerContainerFactory<?> factory;
 
     private final ApplicationContext context;
-
-    /** Never started; it shows the settings. */
-    private final AbstractMessageListenerContainer sample;
-
-    private final PrefetchSetting prefetch;
-    private final RabbitTemplate broker;
+    private final AbstractMessageListenerContainer registered;
+    private final RabbitQueues queues;
+    private final RabbitDeliveries deliveries = new RabbitDeliveries();
+    private final LateAcknowledgements acknowledgements = new LateAcknowledgements();
 
     private RabbitAdapter(
             MethodRabbitListenerEndpoint endpoint,
             RabbitListenerContainerFactory<?> factory,
+            ReplicaContainers containers,
             ApplicationContext context) {
         this.endpoint = endpoint;
         require(
@@ -86,97 +107,118 @@ final class RabbitAdapter implements BrokerAdapter {
                 "its container must be of the type simple or direct");
         this.factory = (AbstractRabbitListenerContainerFactory<?>) factory;
         this.context = context;
-        this.sample = this.factory.createListenerContainer(endpoint);
-        this.broker = new RabbitTemplate(sample.getConnectionFactory());
-        int value = Fields.get(sample, "prefetchCount", Integer.class);
-        boolean isSet = value != AbstractMessageListenerContainer.DEFAULT_PREFETCH_COUNT
-                || Fields.find(factory, "prefetchCount", Integer.class).isPresent();
-        this.prefetch = new PrefetchSetting("prefetch", value, isSet, Optional.of(CONSUMER_TIMEOUT));
-
-        List<String> queues = List.of(sample.getQueueNames());
-        require(!queues.isEmpty(), "it names no queue");
-        require(!Fields.get(sample, "exclusive", Boolean.class), "an exclusive consumer locks other replicas out");
+        this.registered = RegisteredRabbit.inPlaceOf(this.factory.createListenerContainer(endpoint), containers);
+        require(!RABBIT_EXCLUSIVE.get(registered, Boolean.class), "an exclusive consumer locks other replicas out");
         require(
-                !sample.getAcknowledgeMode().isAutoAck(),
+                !registered.getAcknowledgeMode().isAutoAck(),
                 "with the acknowledge mode NONE, the first replica takes the whole backlog");
-        Stream.of(
-                        endpoint.getQueues().stream(),
-                        context.getBeanProvider(Queue.class).stream(),
-                        context.getBeanProvider(Declarables.class).stream()
-                                .flatMap(all -> all.getDeclarablesByType(Queue.class).stream()))
-                .flatMap(some -> some)
-                .filter(queue -> queues.contains(queue.getActualName()))
-                .forEach(RabbitAdapter::requireShared);
+        this.queues = new RabbitQueues(registered, endpoint, context);
     }
 
-    private static void requireShared(Queue queue) {
-        String name = "the queue " + queue.getName();
-        require(
-                !queue.isExclusive()
-                        && !queue.isAutoDelete()
-                        && !queue.getName().isEmpty(),
-                name + " is anonymous, exclusive or auto-delete, so it does not outlast a replica");
-        require(
-                !"stream".equals(queue.getArguments().get("x-queue-type")),
-                name + " is a stream, so each replica would get every message");
-        require(
-                !Boolean.parseBoolean(String.valueOf(queue.getArguments().get("x-single-active-consumer"))),
-                name + " has a single active consumer");
-    }
-
-    static int concurrencyOf(ListenerMethod.Attributes listener) {
+    static int concurrencyOf(AnnotatedListener.Attributes listener) {
         return listener.number("concurrency")
-                .orElseGet(() -> consumersOf(listener.bean("containerFactory", "rabbitListenerContainerFactory")));
+                .orElseGet(() -> firstOf(
+                        listener.bean("containerFactory", "rabbitListenerContainerFactory"),
+                        DIRECT_FACTORY_CONSUMERS,
+                        SIMPLE_FACTORY_MAX_CONSUMERS,
+                        SIMPLE_FACTORY_CONSUMERS));
     }
 
-    /** Of a factory or a container, which have the same fields. */
-    private static int consumersOf(Object owner) {
-        return Stream.of("consumersPerQueue", "maxConcurrentConsumers", "concurrentConsumers")
-                .filter(name -> ReflectionUtils.findField(owner.getClass(), name) != null)
-                .flatMap(name -> Fields.find(owner, name, Integer.class).stream())
+    private static int firstOf(Object owner, SpringField... fields) {
+        return Stream.of(fields)
+                .flatMap(field -> field.find(owner, Integer.class).stream())
                 .findFirst()
                 .orElse(1);
     }
 
     @Override
-    public int concurrency() {
-        return consumersOf(sample);
+    public Registered registered() {
+        return (Registered) registered;
     }
 
+    @Override
+    public int concurrency() {
+        return firstOf(registered, DIRECT_CONSUMERS, SIMPLE_MAX_CONSUMERS, SIMPLE_CONSUMERS);
+    }
+
+    /** A listener with manual acknowledgements may wait for further messages before it acknowledges one. */
     @Override
     public PrefetchSetting prefetch() {
-        return prefetch;
+        int value = RABBIT_PREFETCH.get(registered, Integer.class);
+        boolean isSet = value != AbstractMessageListenerContainer.DEFAULT_PREFETCH_COUNT
+                || RABBIT_FACTORY_PREFETCH.find(factory, Integer.class).isPresent();
+        return new PrefetchSetting(
+                "prefetch", value, isSet || isManual() || !queues.whyLossy().isEmpty(), Optional.of(CONSUMER_TIMEOUT));
+    }
+
+    private boolean isManual() {
+        return registered.getAcknowledgeMode().isManual();
     }
 
     @Override
-    public SmartLifecycle newContainer(Deliveries deliveries, int prefetchCount) {
+    public List<String> queues() {
+        return queues.names();
+    }
+
+    @Override
+    public boolean countsReturns() {
+        return queues.includeQuorum() || deliveries.areCounted();
+    }
+
+    @Override
+    public String needsReplica() {
+        if (acknowledgements.areDue()) {
+            return "the listener holds messages that it has not acknowledged";
+        }
+        return deliveries.doExpire() ? "its messages have an expiration" : queues.whyLossy();
+    }
+
+    @Override
+    public SmartLifecycle newContainer(ReplicaContainer replica) {
         AbstractMessageListenerContainer container = factory.createListenerContainer(endpoint);
         if (container instanceof SimpleMessageListenerContainer simple) {
-            simple.setConcurrency(deliveries.slots() + "-" + deliveries.slots());
+            simple.setConcurrency(replica.slots() + "-" + replica.slots());
         } else {
-            ((DirectMessageListenerContainer) container).setConsumersPerQueue(deliveries.slots());
+            ((DirectMessageListenerContainer) container).setConsumersPerQueue(replica.slots());
         }
-        container.setPrefetchCount(prefetchCount);
-        // Comes first, so that a job includes its retries.
-        container.setAdviceChain(ObjectUtils.addObjectToArray(
-                Fields.get(container, "adviceChain", Advice[].class),
-                BrokerAdapter.counting(deliveries, "invokeListener", 1),
-                0));
+        container.setQueueNames(replica.queues().toArray(String[]::new));
+        container.setPrefetchCount(replica.prefetch());
+        container.addAfterReceivePostProcessors(deliveries.watcher(replica::restorePrefetch));
+        List<Advice> advice = new ArrayList<>();
+        advice.add(counting(replica)); // comes first, so that a job includes its retries
+        if (isManual()) {
+            advice.add(acknowledgements);
+        }
+        advice.addAll(List.of(RABBIT_ADVICE.get(container, Advice[].class)));
+        container.setAdviceChain(advice.toArray(Advice[]::new));
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ListenerContainerConsumerFailedEvent failed && failed.getThrowable() != null) {
-                deliveries.failed(failed.getThrowable());
+                replica.failed(failed.getThrowable());
+                if (failed.isFatal()) {
+                    replica.aborted();
+                }
             } else if (event instanceof ConsumeOkEvent) {
-                deliveries.recovered();
+                replica.recovered();
             }
             context.publishEvent(event);
         });
         return container;
     }
 
+    /** An advice for {@code invokeListener(channel, messageOrBatch)}. */
+    private static MethodInterceptor counting(ReplicaContainer replica) {
+        return call -> replica.<@Nullable Object>run(BrokerAdapter.count(call.getArguments()[1]), () -> {
+            try {
+                return call.proceed();
+            } catch (Throwable e) {
+                ReflectionUtils.rethrowException(e);
+                throw new AssertionError(e);
+            }
+        });
+    }
+
     @Override
     public Backlog backlog(int slots) {
-        return Backlog.of(Stream.of(sample.getQueueNames())
-                .mapToLong(queue -> requireNonNull(broker.execute(channel -> channel.messageCount(queue))))
-                .sum());
+        return queues.backlog();
     }
 }

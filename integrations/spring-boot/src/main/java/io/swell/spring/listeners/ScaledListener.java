@@ -1,69 +1,84 @@
 package io.swell.spring.listeners;
 
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.spring.listeners.BrokerAdapter.PrefetchSetting;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueConsumer;
 import java.time.Duration;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.context.SmartLifecycle;
 
-/** Runs one container of a listener for each replica, and warns of settings that defeat its scaling. Thread-safe. */
+/** One listener as a worker. It reports the listener's state, and warns of settings that defeat its scaling. Thread-safe. */
 final class ScaledListener implements QueueConsumer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScaledListener.class);
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration DEFAULT_DRAIN_WITHIN = Duration.ofMinutes(1);
 
-    private record Started(BrokerAdapter broker, Prefetch prefetch, DeploymentConfig config) {}
+    /** @param hasPools whether nodes may be launched for replicas */
+    record Started(BrokerAdapter broker, Prefetch prefetch, DeploymentConfig config, boolean hasPools) {}
 
-    private final ListenerMethod method;
+    private final AnnotatedListener annotated;
+    private final ReplicaContainers containers = new ReplicaContainers();
 
     /** The node may start replicas before Spring has created the listener. */
     private final CompletableFuture<Started> started = new CompletableFuture<>();
 
+    private final AtomicInteger replicas = new AtomicInteger();
+    private final AtomicInteger knownConcurrency = new AtomicInteger();
     private final AtomicBoolean hasWarnedOfHiding = new AtomicBoolean();
     private final AtomicBoolean hasWarnedOfRepeats = new AtomicBoolean();
 
-    ScaledListener(ListenerMethod method) {
-        this.method = method;
+    ScaledListener(AnnotatedListener annotated) {
+        this.annotated = annotated;
     }
 
-    ListenerMethod method() {
-        return method;
+    AnnotatedListener annotated() {
+        return annotated;
     }
 
-    private String name() {
-        return ListenerMethod.nameOf(method.method());
+    ReplicaContainers containers() {
+        return containers;
     }
 
-    void start(BrokerAdapter broker, DeploymentConfig config) {
-        ListenerMethod.require(!config.measuresSlots(), name() + ": " + ListenerMethod.NEEDS_A_NUMBER);
-        PrefetchSetting setting = broker.prefetch();
+    void start(BrokerAdapter broker, DeploymentConfig config, boolean hasPools) {
+        AnnotatedListener.require(!config.measuresSlots(), annotated.name() + ": " + AnnotatedListener.NEEDS_A_NUMBER);
+        // A lower prefetch only leaves messages to other replicas.
+        PrefetchSetting setting = config.autoscaling().maxReplicas() > 1
+                ? broker.prefetch()
+                : broker.prefetch().fixed();
         LOG.info(
-                "{} is the deployment {}: it has {} to {} replicas, each a container with a concurrency of {}. Swell lifts the containers' shutdown timeout, and {}.",
-                name(),
-                method.deployment(),
-                config.autoscaling().minReplicas(),
-                config.autoscaling().maxReplicas(),
-                config.maxOngoingRequests(),
+                "{} is the deployment {}: {}. Swell lifts the containers' shutdown timeout, and {}.",
+                annotated.name(),
+                annotated.deployment(),
+                size(config),
                 setting.isFixed()
                         ? "leaves " + setting.name() + " as it is"
-                        : "sets " + setting.name() + " to 1, or up to " + setting.value() + " if jobs are short");
-        if (broker.concurrency() != config.maxOngoingRequests()) {
-            LOG.info(
-                    "{}: max-ongoing-requests takes precedence over the listener's concurrency of {}.",
-                    name(),
-                    broker.concurrency());
-        }
+                        : "sets " + setting.name() + " to 1, or up to " + setting.value()
+                                + " if jobs are short or keep failing");
+        Started listener = new Started(broker, new Prefetch(setting), config, hasPools);
+        knownConcurrency.set(config.maxOngoingRequests());
+        noteConcurrency(listener);
         warnOfRepeats(setting, config.gracefulShutdownTimeout());
-        started.complete(new Started(broker, new Prefetch(setting), config));
+        started.complete(listener);
+    }
+
+    private String size(DeploymentConfig config) {
+        AutoscalingConfig scaling = config.autoscaling();
+        String container = "a container with a concurrency of " + config.maxOngoingRequests();
+        if (scaling.minReplicas() != scaling.maxReplicas()) {
+            return "it has " + scaling.minReplicas() + " to " + scaling.maxReplicas() + " replicas, each " + container;
+        }
+        return "it has "
+                + (scaling.maxReplicas() == 1
+                        ? "1 replica in the cluster, "
+                        : scaling.maxReplicas() + " replicas, each ")
+                + container + ", and does not scale; set a range in swell.deployments." + annotated.deployment()
+                + ".autoscaling";
     }
 
     /** Does nothing if it has started. */
@@ -71,51 +86,73 @@ final class ScaledListener implements QueueConsumer {
         started.completeExceptionally(new IllegalStateException(why));
     }
 
+    private Optional<Started> ifStarted() {
+        return started.isCompletedExceptionally() || !started.isDone() ? Optional.empty() : Optional.of(started.join());
+    }
+
     @Override
     public void consume(Deliveries deliveries) throws Exception {
         Started listener = started.get();
-        int prefetch = listener.prefetch().choose();
-        SmartLifecycle container;
-        synchronized (this) {
-            container = listener.broker().newContainer(new Timed(deliveries, listener.prefetch()), prefetch);
-        }
+        replicas.incrementAndGet();
         try {
-            if (!container.isAutoStartup()) {
-                throw new IllegalStateException("auto-startup is off for " + name());
-            }
-            container.start();
-            while (!deliveries.awaitDrain(CHECK_INTERVAL) && listener.prefetch().choose() == prefetch) {
-                if (!container.isRunning()) {
-                    throw new IllegalStateException("the container of " + name() + " has stopped; its log says why");
-                }
-                warnOfHiding(listener, prefetch);
-                warnOfRepeats(listener.broker().prefetch(), listener.prefetch().held());
-            }
+            new ListenerReplica(listener, containers, deliveries).consume(() -> {
+                noteConcurrency(listener);
+                warnOfHiding(listener);
+                warnOfRepeats(listener.prefetch().setting(), listener.prefetch().held());
+            });
         } finally {
-            Containers.finish(container);
-            if (container instanceof DisposableBean disposable) {
-                disposable.destroy();
-            }
+            replicas.decrementAndGet();
         }
     }
 
-    private void warnOfHiding(Started listener, int prefetch) {
-        Duration drainWithin =
-                listener.config().autoscaling().backlog().drainWithin().orElse(DEFAULT_DRAIN_WITHIN);
+    @Override
+    public boolean isStopped() {
+        return !containers.isClosing() && ifStarted().filter(this::isStopped).isPresent();
+    }
+
+    private boolean isStopped(Started listener) {
+        if (containers.wasStarted()) {
+            return !containers.isStarted() || listener.broker().isPaused();
+        }
+        // Auto-startup is often off on controllers alone, which must not keep a pool from launching the first node.
+        return !listener.broker().registered().isAutoStartup() && (replicas.get() > 0 || !listener.hasPools());
+    }
+
+    @Override
+    public String needsReplica() {
+        return ifStarted().map(listener -> listener.broker().needsReplica()).orElse("");
+    }
+
+    /** The application may also change it at run time. */
+    private void noteConcurrency(Started listener) {
+        int concurrency = listener.broker().concurrency();
+        if (knownConcurrency.getAndSet(concurrency) != concurrency
+                && concurrency != listener.config().maxOngoingRequests()) {
+            LOG.info(
+                    "{}: max-ongoing-requests takes precedence over the listener's concurrency of {}.",
+                    annotated.name(),
+                    concurrency);
+        }
+    }
+
+    private void warnOfHiding(Started listener) {
+        AutoscalingConfig scaling = listener.config().autoscaling();
+        Duration drainWithin = scaling.backlog().drainWithin().orElse(DEFAULT_DRAIN_WITHIN);
         Duration held = listener.prefetch().held();
-        PrefetchSetting setting = listener.broker().prefetch();
-        if (setting.isFixed()
-                && prefetch > 1
+        PrefetchSetting setting = listener.prefetch().setting();
+        if (scaling.maxReplicas() > 1
+                && setting.value() > 1
+                && listener.prefetch().choose() == setting.value()
                 && held.compareTo(drainWithin) > 0
                 && !hasWarnedOfHiding.getAndSet(true)) {
             LOG.warn(
                     "{}: with {} = {}, a consumer hides up to {} s of work from other replicas, but drain-within is {} s. Lower that setting. deployment={}",
-                    name(),
+                    annotated.name(),
                     setting.name(),
-                    prefetch,
+                    setting.value(),
                     held.toSeconds(),
                     drainWithin.toSeconds(),
-                    method.deployment());
+                    annotated.deployment());
         }
     }
 
@@ -124,12 +161,12 @@ final class ScaledListener implements QueueConsumer {
                 .filter(timeout -> held.compareTo(timeout.value()) > 0 && !hasWarnedOfRepeats.getAndSet(true))
                 .ifPresent(timeout -> LOG.warn(
                         "{}: jobs may run twice, since a consumer may hold a message for {} s, but {} is {} s. Raise that timeout, or lower {}. deployment={}",
-                        name(),
+                        annotated.name(),
                         held.toSeconds(),
                         timeout.name(),
                         timeout.value().toSeconds(),
                         setting.name(),
-                        method.deployment()));
+                        annotated.deployment()));
     }
 
     @Override
@@ -140,39 +177,6 @@ final class ScaledListener implements QueueConsumer {
 
     @Override
     public void closeBacklog() {
-        started.minimalCompletionStage()
-                .thenAccept(listener -> listener.broker().closeBacklog());
-    }
-
-    /** Tells the prefetch how long each job took. */
-    private record Timed(Deliveries replica, Prefetch prefetch) implements Deliveries {
-
-        @Override
-        public <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
-            long beganNanos = System.nanoTime();
-            T result = replica.run(messages, job);
-            prefetch.ended(messages, System.nanoTime() - beganNanos); // a quick failure says nothing about jobs
-            return result;
-        }
-
-        @Override
-        public int slots() {
-            return replica.slots();
-        }
-
-        @Override
-        public boolean awaitDrain(Duration limit) throws InterruptedException {
-            return replica.awaitDrain(limit);
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            replica.failed(cause);
-        }
-
-        @Override
-        public void recovered() {
-            replica.recovered();
-        }
+        ifStarted().ifPresent(listener -> listener.broker().closeBacklog());
     }
 }

@@ -1,23 +1,31 @@
 package io.swell.spring.listeners;
 
-import static io.swell.spring.listeners.ListenerMethod.require;
+import static io.swell.spring.listeners.AnnotatedListener.require;
+import static io.swell.spring.listeners.SpringField.SQS_BEAN;
+import static io.swell.spring.listeners.SpringField.SQS_CLIENT;
+import static io.swell.spring.listeners.SpringField.SQS_DEFAULT_FACTORY;
+import static io.swell.spring.listeners.SpringField.SQS_ENDPOINTS;
+import static io.swell.spring.listeners.SpringField.SQS_INTERCEPTORS;
+import static io.swell.spring.listeners.SpringField.SQS_METHOD;
+import static io.swell.spring.listeners.SpringField.SQS_METHOD_FACTORY;
+import static io.swell.spring.listeners.SpringField.SQS_REGISTRY;
+import static io.swell.spring.listeners.SpringField.SQS_REGISTRY_NAME;
 
 import io.awspring.cloud.sqs.QueueAttributesResolver;
 import io.awspring.cloud.sqs.config.AbstractEndpoint;
 import io.awspring.cloud.sqs.config.EndpointRegistrar;
 import io.awspring.cloud.sqs.config.MessageListenerContainerFactory;
 import io.awspring.cloud.sqs.config.SqsListenerConfigurer;
-import io.awspring.cloud.sqs.listener.BatchVisibility;
+import io.awspring.cloud.sqs.listener.DefaultListenerContainerRegistry;
 import io.awspring.cloud.sqs.listener.ListenerMode;
+import io.awspring.cloud.sqs.listener.MessageListenerContainer;
+import io.awspring.cloud.sqs.listener.MessageListenerContainerRegistry;
 import io.awspring.cloud.sqs.listener.QueueAttributes;
 import io.awspring.cloud.sqs.listener.SqsContainerOptions;
 import io.awspring.cloud.sqs.listener.SqsMessageListenerContainer;
-import io.awspring.cloud.sqs.listener.Visibility;
 import io.swell.worker.Backlog;
-import io.swell.worker.QueueConsumer.Deliveries;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -44,51 +51,102 @@ final class SqsAdapter implements BrokerAdapter {
 
     private static final long ANSWER_SECONDS = 8;
 
-    /** Spring's default, and the most that SQS returns. */
-    private static final int FULL_POLL = 10;
-
-    private static final BrokerTimeout VISIBILITY =
-            new BrokerTimeout("the default visibility timeout of SQS", Duration.ofSeconds(30));
-
     record Configurer(ScaledListeners listeners, ApplicationContext context) implements SqsListenerConfigurer {
 
-        /** This library's registry never sees endpoints, so they are taken from the registrar. */
+        /** This library's registry gets containers instead of endpoints, so the two are matched by their ids. */
         @Override
         public void configure(EndpointRegistrar registrar) {
-            Collection<?> endpoints = Fields.get(registrar, "endpoints", Collection.class);
-            endpoints.removeIf(endpoint -> endpoint instanceof AbstractEndpoint own
-                    && listeners.takes(
-                            Fields.find(own, "bean", Object.class).orElse(null),
-                            Fields.find(own, "method", Method.class).orElse(null),
-                            () -> new SqsAdapter(own, factoryOf(own, registrar))));
+            if (!listeners.uses(Library.SQS)) {
+                return;
+            }
+            MessageListenerContainerRegistry springs = SQS_REGISTRY
+                    .find(registrar, MessageListenerContainerRegistry.class)
+                    .orElseGet(() -> context.getBean(
+                            SQS_REGISTRY_NAME.get(registrar, String.class), MessageListenerContainerRegistry.class));
+            registrar.setListenerContainerRegistry(new DefaultListenerContainerRegistry() {
+                @Override
+                public void registerListenerContainer(MessageListenerContainer<?> plain) {
+                    inPlaceOf(plain, registrar)
+                            .ifPresent(container ->
+                                    springs.registerListenerContainer((MessageListenerContainer<?>) container));
+                }
+            });
+            listeners.afterRegistration(() -> registrar.setListenerContainerRegistry(springs));
+        }
+
+        private Optional<SmartLifecycle> inPlaceOf(MessageListenerContainer<?> plain, EndpointRegistrar registrar) {
+            for (Object endpoint : SQS_ENDPOINTS.get(registrar, Collection.class)) {
+                if (endpoint instanceof AbstractEndpoint own && own.getId().equals(plain.getId())) {
+                    Optional<ScaledListener> scaled = listeners.of(
+                            SQS_BEAN.find(own, Object.class).orElse(null),
+                            SQS_METHOD.find(own, Method.class).orElse(null));
+                    if (scaled.isPresent()) {
+                        return listeners.adopt(
+                                scaled.get(),
+                                containers -> new SqsAdapter(own, factoryOf(own, registrar), ofSqs(plain), containers));
+                    }
+                }
+            }
+            return Optional.of(plain);
         }
 
         private MessageListenerContainerFactory<?> factoryOf(AbstractEndpoint endpoint, EndpointRegistrar registrar) {
             String name = endpoint.getListenerContainerFactoryName();
             return context.getBean(
-                    StringUtils.hasText(name)
-                            ? name
-                            : Fields.get(registrar, "defaultListenerContainerFactoryBeanName", String.class),
+                    StringUtils.hasText(name) ? name : SQS_DEFAULT_FACTORY.get(registrar, String.class),
                     MessageListenerContainerFactory.class);
+        }
+    }
+
+    /** Stands for the listener in Spring's registry, with the plain container's settings. */
+    private static final class RegisteredSqs<T> extends SqsMessageListenerContainer<T> implements Registered {
+
+        private final ReplicaContainers containers;
+
+        RegisteredSqs(SqsMessageListenerContainer<T> plain, ReplicaContainers containers) {
+            super(SQS_CLIENT.get(plain, SqsAsyncClient.class), plain.getContainerOptions());
+            this.containers = containers;
+            SpringField.copyAll(SqsMessageListenerContainer.class, plain, this);
+        }
+
+        @Override
+        protected void doStart() {
+            containers.start();
+        }
+
+        @Override
+        protected void doStop() {
+            containers.stopWithin(getContainerOptions().getListenerShutdownTimeout());
+        }
+
+        @Override
+        public void stop(Runnable callback) {
+            stop();
+            var unused = containers.stop().thenRun(callback);
         }
     }
 
     private final AbstractEndpoint endpoint;
     private final MessageListenerContainerFactory<?> factory;
     private final MessageHandlerMethodFactory methods;
+    private final RegisteredSqs<?> registered;
     private final SqsContainerOptions options;
     private final SqsAsyncClient client;
 
     /** Saves a request at each reading. */
     private final Map<String, String> urls = new ConcurrentHashMap<>();
 
-    private SqsAdapter(AbstractEndpoint endpoint, MessageListenerContainerFactory<?> factory) {
+    private SqsAdapter(
+            AbstractEndpoint endpoint,
+            MessageListenerContainerFactory<?> factory,
+            SqsMessageListenerContainer<?> plain,
+            ReplicaContainers containers) {
         this.endpoint = endpoint;
         this.factory = factory;
-        this.methods = Fields.get(endpoint, "handlerMethodFactory", MessageHandlerMethodFactory.class);
-        SqsMessageListenerContainer<?> sample = ofSqs(factory.createContainer(endpoint));
-        this.options = sample.getContainerOptions();
-        this.client = Fields.get(sample, "sqsAsyncClient", SqsAsyncClient.class);
+        this.methods = SQS_METHOD_FACTORY.get(endpoint, MessageHandlerMethodFactory.class);
+        this.registered = new RegisteredSqs<>(plain, containers);
+        this.options = registered.getContainerOptions();
+        this.client = SQS_CLIENT.get(registered, SqsAsyncClient.class);
     }
 
     private static SqsMessageListenerContainer<?> ofSqs(Object container) {
@@ -99,7 +157,7 @@ final class SqsAdapter implements BrokerAdapter {
     }
 
     /** A batch has one slot, while {@code maxConcurrentMessages} counts its messages. */
-    static int concurrencyOf(ListenerMethod.Attributes listener, Method method) {
+    static int concurrencyOf(AnnotatedListener.Attributes listener, Collection<Method> methods) {
         Supplier<SqsContainerOptions> defaults = () -> {
             var factory = (MessageListenerContainerFactory<?>)
                     listener.bean("factory", EndpointRegistrar.DEFAULT_LISTENER_CONTAINER_FACTORY_BEAN_NAME);
@@ -107,11 +165,18 @@ final class SqsAdapter implements BrokerAdapter {
         };
         int messages = listener.number("maxConcurrentMessages")
                 .orElseGet(() -> defaults.get().getMaxConcurrentMessages());
-        return Stream.of(method.getParameterTypes()).anyMatch(List.class::isAssignableFrom)
+        return methods.stream()
+                        .flatMap(method -> Stream.of(method.getParameterTypes()))
+                        .anyMatch(List.class::isAssignableFrom)
                 ? messages
                         / listener.number("maxMessagesPerPoll")
                                 .orElseGet(() -> defaults.get().getMaxMessagesPerPoll())
                 : messages;
+    }
+
+    @Override
+    public Registered registered() {
+        return registered;
     }
 
     @Override
@@ -127,86 +192,77 @@ final class SqsAdapter implements BrokerAdapter {
         return options.getListenerMode() == ListenerMode.BATCH;
     }
 
-    /** Messages wait in a container only behind others of their FIFO group, and their visibility is not renewed there. */
+    /** A container holds only messages that it can run, or that wait behind their FIFO group, which no other replica could take. */
     @Override
     public PrefetchSetting prefetch() {
-        int perPoll = options.getMaxMessagesPerPoll();
-        return messagesWait()
-                ? new PrefetchSetting(
-                        "maxMessagesPerPoll",
-                        perPoll,
-                        perPoll != FULL_POLL,
-                        options.getMessageVisibility() == null && perPoll != FULL_POLL && perPoll > 1
-                                ? Optional.of(VISIBILITY)
-                                : Optional.empty())
-                : new PrefetchSetting("maxMessagesPerPoll", 1, true, Optional.empty());
-    }
-
-    private boolean messagesWait() {
-        return !takesBatches() && endpoint.getLogicalNames().stream().anyMatch(queue -> queue.endsWith(".fifo"));
+        return new PrefetchSetting("maxMessagesPerPoll", 1, true, Optional.empty());
     }
 
     @Override
-    public SmartLifecycle newContainer(Deliveries deliveries, int prefetch) throws Exception {
+    public SmartLifecycle newContainer(ReplicaContainer replica) throws Exception {
         Map<String, Duration> timeouts = new HashMap<>();
         for (String queue : endpoint.getLogicalNames()) {
-            Duration ofQueue = Duration.ofSeconds(read(queue, QueueAttributeName.VISIBILITY_TIMEOUT));
-            timeouts.put(urls.get(queue), Objects.requireNonNullElse(options.getMessageVisibility(), ofQueue));
+            QueueAttributes found = read(queue, QueueAttributeName.VISIBILITY_TIMEOUT);
+            Duration ofQueue =
+                    Duration.ofSeconds(Long.parseLong(found.getQueueAttribute(QueueAttributeName.VISIBILITY_TIMEOUT)));
+            timeouts.put(found.getQueueUrl(), Objects.requireNonNullElse(options.getMessageVisibility(), ofQueue));
         }
-        deliveries.recovered();
-        SqsVisibility visibility = new SqsVisibility(timeouts);
+        replica.recovered();
+        SqsVisibility visibility = new SqsVisibility(client, timeouts, replica.longestJob());
         endpoint.setHandlerMethodFactory(
-                (bean, method) -> counting(methods.createInvocableHandlerMethod(bean, method), deliveries, visibility));
+                (bean, method) -> counting(methods.createInvocableHandlerMethod(bean, method), replica, visibility));
         SqsMessageListenerContainer<?> container = ofSqs(factory.createContainer(endpoint));
-        int messages = deliveries.slots() * messagesPerJob();
+        @SuppressWarnings("unchecked")
+        List<Object> interceptors = SQS_INTERCEPTORS.get(container, List.class);
+        interceptors.add(0, visibility); // before the application's, which may change the visibility
+        int messages = replica.slots() * messagesPerJob();
         container.configure(own -> own.maxConcurrentMessages(messages)
-                .maxMessagesPerPoll(Math.min(messages, messagesWait() ? prefetch : options.getMaxMessagesPerPoll())));
+                .maxMessagesPerPoll(Math.min(messages, options.getMaxMessagesPerPoll())));
         return container;
     }
 
     /** The library has no advice, and its interceptors may run on other threads than the method. */
     private InvocableHandlerMethod counting(
-            InvocableHandlerMethod method, Deliveries deliveries, SqsVisibility visibility) {
-        boolean setsVisibilityItself = Stream.of(method.getMethod().getParameterTypes())
-                .anyMatch(type ->
-                        Visibility.class.isAssignableFrom(type) || BatchVisibility.class.isAssignableFrom(type));
+            InvocableHandlerMethod method, ReplicaContainer replica, SqsVisibility visibility) {
         return new InvocableHandlerMethod(method) {
             @Override
             public @Nullable Object invoke(Message<?> delivered, Object... given) throws Exception {
                 Collection<?> messages = takesBatches() ? (Collection<?>) delivered.getPayload() : List.of(delivered);
-                List<Future<?>> renewals = new ArrayList<>();
-                if (!setsVisibilityItself) {
-                    messages.forEach(message -> renewals.add(visibility.keepHidden((Message<?>) message)));
-                }
+                List<Runnable> ends = messages.stream()
+                        .map(message -> visibility.keepHidden((Message<?>) message))
+                        .toList();
                 try {
-                    return deliveries.<@Nullable Object>run(messages.size(), () -> method.invoke(delivered, given));
+                    return replica.<@Nullable Object>run(messages.size(), () -> method.invoke(delivered, given));
                 } finally {
-                    renewals.forEach(renewal -> renewal.cancel(false));
+                    ends.forEach(Runnable::run);
                 }
             }
         };
     }
 
+    /** A container does not start while one of its queues is missing, so a part of the backlog would be of no use. */
     @Override
     public Backlog backlog(int slots) throws Exception {
         long waiting = 0;
+        QueueAttributeName length = QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES;
         for (String queue : endpoint.getLogicalNames()) {
-            waiting += read(queue, QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES);
+            waiting += Long.parseLong(read(queue, length).getQueueAttribute(length));
         }
         return Backlog.of(waiting);
     }
 
     /** Finds the queue as a container does: by name, URL or ARN, and creates it if the application's settings say so. */
-    private long read(String queue, QueueAttributeName attribute) throws Exception {
+    private QueueAttributes read(String queue, QueueAttributeName attribute) throws Exception {
+        String url = urls.remove(queue); // after a failure, the queue is looked up by its name again
         QueueAttributes found = QueueAttributesResolver.builder()
                 .sqsAsyncClient(client)
-                .queueName(urls.getOrDefault(queue, queue))
+                .queueName(Objects.requireNonNullElse(url, queue))
                 .queueNotFoundStrategy(options.getQueueNotFoundStrategy())
                 .queueAttributeNames(List.of(attribute))
                 .build()
                 .resolveQueueAttributes()
                 .get(ANSWER_SECONDS, TimeUnit.SECONDS);
         urls.put(queue, found.getQueueUrl());
-        return Long.parseLong(found.getQueueAttribute(attribute));
+        return found;
     }
 }

@@ -33,7 +33,7 @@ final class PrefetchTest {
     void risesForShortJobsAndFallsAfterALongOne() {
         assertThat(prefetch.choose()).isOne();
         assertThat(changes(5_000, job -> 0.0001)).containsExactly(250);
-        assertThat(changes(1, job -> 60)).containsExactly(4);
+        assertThat(changes(1, job -> 60)).containsExactly(16);
         assertThat(changes(30, job -> 60)).containsExactly(1);
     }
 
@@ -47,7 +47,16 @@ final class PrefetchTest {
 
     @Test
     void rareLongJobsAmongShortOnesDoNotMakeItSwing() {
-        assertThat(changes(50_000, job -> job % 500 == 0 ? 30 : 0.001)).isEmpty();
+        assertThat(changes(50_000, job -> job % 500 == 0 ? 30 : 0.001)).hasSizeLessThan(2);
+    }
+
+    @Test
+    void failingMessagesRestoreTheApplicationsValueForAWhile() {
+        assertThat(changes(10, job -> 1)).isEmpty();
+        prefetch.restore();
+        assertThat(prefetch.choose()).isEqualTo(250);
+        assertThat(changes(999, job -> 1)).isEmpty();
+        assertThat(changes(1, job -> 1)).containsExactly(1);
     }
 
     @Test

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.swell.spring.SwellDeployment;
+import io.swell.spring.beans.DeploymentBeans;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
+import org.springframework.amqp.tutorials.Receiver;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jms.annotation.JmsListener;
@@ -102,7 +109,66 @@ final class ScaledListenersTest {
 
     @Test
     void refusesAListenerThatSpringHasNotCreated() {
-        assertThatThrownBy(() -> of(Listeners.class).start(List.of(), false))
+        assertThatThrownBy(() -> of(Listeners.class).start(List.of(), false, false))
                 .hasMessageContaining("Listeners.range: Spring has created no listener");
+    }
+
+    @Test
+    void findsAListenerOnAClassInAnyPackage() {
+        assertThat(of(Receiver.class).slotsWith(Map.of())).isEqualTo(Map.of("hello", 3));
+    }
+
+    @RabbitListener(queues = "a")
+    static class Divided {
+
+        @RabbitHandler
+        @SwellDeployment("texts")
+        void text(String message) {}
+
+        @RabbitHandler
+        @SwellDeployment("numbers")
+        void number(Integer message) {}
+    }
+
+    @Test
+    void refusesHandlersOfOneListenerAsTwoDeployments() {
+        assertThatThrownBy(() -> of(Divided.class)).hasMessageContaining("Divided: its handlers share one listener");
+    }
+
+    @Test
+    void checksThePrivateFieldsOfSpring() {
+        assertThat(Library.values()).allSatisfy(library -> assertThat(
+                        SpringField.missingIn(library, getClass().getClassLoader()))
+                .isEmpty());
+        try (var context = new AnnotationConfigApplicationContext(Receiver.class)) {
+            context.getBeanFactory().setBeanClassLoader(new FilteredClassLoader(DirectMessageListenerContainer.class));
+            assertThatThrownBy(() -> new ScaledListeners(context.getBeanFactory()))
+                    .hasMessageContainingAll("this version of Spring AMQP", "DirectMessageListenerContainer.started");
+        }
+    }
+
+    static class Functions {
+
+        @Bean
+        @SwellDeployment("orders")
+        Consumer<String> orders() {
+            return order -> {};
+        }
+    }
+
+    /** Swell looks only for the name of this class. */
+    @Test
+    void namesCloudStreamAsTheReason() {
+        try (var context = new AnnotationConfigApplicationContext()) {
+            context.setClassLoader(new ByteBuddy()
+                    .subclass(Object.class)
+                    .name("org.springframework.cloud.stream.function.StreamBridge")
+                    .make()
+                    .load(getClass().getClassLoader())
+                    .getLoaded()
+                    .getClassLoader());
+            context.register(Functions.class, DeploymentBeans.class);
+            assertThatThrownBy(context::refresh).hasMessageContaining("a function of Spring Cloud Stream");
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.swell.spring.listeners;
 
 import io.swell.spring.SwellDeployment;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +12,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -17,20 +20,23 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
- * A listener method with {@link SwellDeployment}, as far as it is known before its bean exists.
+ * A listener with {@link SwellDeployment}, as far as it is known before its bean exists.
  *
+ * @param name of its method or class, for messages
+ * @param isOfClass whether the listener's annotation is on the class, so that several methods handle its messages
  * @param slots the default of its {@code max-ongoing-requests}
  */
-record ListenerMethod(String deployment, Method method, int slots) {
+record AnnotatedListener(String deployment, String name, String bean, Library library, boolean isOfClass, int slots) {
 
     static final String NEEDS_A_NUMBER =
             "max-ongoing-requests must be a number and not auto, since each slot is a consumer at the broker";
 
-    private static final String RABBIT = "org.springframework.amqp.rabbit.annotation.RabbitListener";
-    private static final String KAFKA = "org.springframework.kafka.annotation.KafkaListener";
-    private static final String SQS = "io.awspring.cloud.sqs.annotation.SqsListener";
+    static final String HAS_RETRY_TOPICS = " adds listeners whose lag is no backlog; retry with a DefaultErrorHandler";
+
+    private static final Set<String> HANDLERS = Set.of("RabbitHandler", "KafkaHandler", "SqsHandler");
 
     /** The attributes of a listener's annotation, with placeholders and expressions resolved. */
     record Attributes(MergedAnnotation<?> annotation, ConfigurableListableBeanFactory beans) {
@@ -51,29 +57,50 @@ record ListenerMethod(String deployment, Method method, int slots) {
         }
     }
 
-    /** @throws IllegalArgumentException if the annotations or the signature show that the method cannot be scaled */
-    static ListenerMethod of(
-            SwellDeployment deployment, String bean, Method method, ConfigurableListableBeanFactory beans) {
-        MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
-        var listeners = annotations.stream()
-                .filter(each ->
-                        Set.of(RABBIT, KAFKA, SQS).contains(each.getType().getName()))
-                .toList();
-        require(!listeners.isEmpty(), "it needs @RabbitListener, @SqsListener or @KafkaListener, or else @Bean");
+    /**
+     * @param source the method or class with the listener's annotation
+     * @throws IllegalArgumentException if the annotations or the signatures show that it cannot be scaled
+     */
+    static AnnotatedListener of(
+            SwellDeployment deployment, String bean, AnnotatedElement source, ConfigurableListableBeanFactory beans) {
+        MergedAnnotations annotations = annotationsOf(source);
+        MergedAnnotation<?> listener = annotations.stream()
+                .filter(each -> Library.of(each).isPresent())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "it needs @RabbitListener, @SqsListener or @KafkaListener, or else @Bean"));
+        Library library = Library.of(listener).orElseThrow();
+        List<SpringField> missing = SpringField.missingIn(library, beans.getBeanClassLoader());
+        require(
+                missing.isEmpty(),
+                "this version of " + library + " is not supported, since it lacks the fields " + missing);
         require(
                 !annotations.isPresent("org.springframework.kafka.annotation.RetryableTopic"),
-                "@RetryableTopic adds listeners whose lag is no backlog; retry with a DefaultErrorHandler");
+                "@RetryableTopic" + HAS_RETRY_TOPICS);
+        Set<Method> methods = source instanceof Class<?> type
+                ? MethodIntrospector.selectMethods(type, (MethodFilter) AnnotatedListener::isHandler)
+                : Set.of((Method) source);
         require(
-                !isAsynchronous(method),
+                methods.stream().noneMatch(AnnotatedListener::isAsynchronous),
                 "it is asynchronous, so its job goes on after it has returned; let it wait for the result");
         require(
                 beans.getMergedBeanDefinition(bean).isSingleton(),
                 "its bean must be a singleton that has no @SwellDeployment itself");
         int given = deployment.maxOngoingRequests();
         require(given != SwellDeployment.AUTO, NEEDS_A_NUMBER);
-        int slots = given == 0 ? concurrency(new Attributes(listeners.get(0), beans), method) : given;
+        int slots = given == 0 ? concurrency(library, new Attributes(listener, beans), methods) : given;
         require(slots > 0, "its concurrency must be positive, was: " + slots);
-        return new ListenerMethod(deployment.value(), method, slots);
+        return new AnnotatedListener(deployment.value(), nameOf(source), bean, library, source instanceof Class, slots);
+    }
+
+    private static MergedAnnotations annotationsOf(AnnotatedElement source) {
+        return MergedAnnotations.from(source, SearchStrategy.TYPE_HIERARCHY);
+    }
+
+    /** Whether it handles messages for a listener on its class. */
+    static boolean isHandler(Method method) {
+        return annotationsOf(method).stream()
+                .anyMatch(each -> HANDLERS.contains(each.getType().getSimpleName()));
     }
 
     static void require(boolean isMet, String otherwise) {
@@ -93,12 +120,12 @@ record ListenerMethod(String deployment, Method method, int slots) {
     }
 
     /** The node needs it before Spring creates the listener's endpoint. */
-    private static int concurrency(Attributes listener, Method method) {
+    private static int concurrency(Library library, Attributes listener, Set<Method> methods) {
         try {
-            return switch (listener.annotation().getType().getName()) {
+            return switch (library) {
                 case RABBIT -> RabbitAdapter.concurrencyOf(listener);
                 case KAFKA -> KafkaAdapter.concurrencyOf(listener);
-                default -> SqsAdapter.concurrencyOf(listener, method);
+                case SQS -> SqsAdapter.concurrencyOf(listener, methods);
             };
         } catch (BeansException | NumberFormatException e) {
             throw new IllegalArgumentException(
@@ -108,7 +135,9 @@ record ListenerMethod(String deployment, Method method, int slots) {
         }
     }
 
-    static String nameOf(Method method) {
-        return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    static String nameOf(AnnotatedElement source) {
+        return source instanceof Method method
+                ? method.getDeclaringClass().getSimpleName() + "." + method.getName()
+                : ((Class<?>) source).getSimpleName();
     }
 }

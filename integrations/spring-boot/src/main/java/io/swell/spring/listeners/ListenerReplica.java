@@ -1,0 +1,163 @@
+package io.swell.spring.listeners;
+
+import io.swell.spring.listeners.ScaledListener.Started;
+import io.swell.worker.QueueConsumer.Deliveries;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a container for one replica, until the replica drains or the listener is stopped. Spring cannot change the prefetch of a running
+ * container, so another replaces it. The two overlap, or all slots would wait for the longest job of the old container.
+ */
+final class ListenerReplica {
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+
+    private final Started listener;
+    private final BrokerAdapter broker;
+    private final ReplicaContainers containers;
+    private final Deliveries deliveries;
+    private final List<CompletableFuture<Void>> retired = new ArrayList<>();
+
+    private int runningJobs;
+    private int replacedContainers;
+
+    ListenerReplica(Started listener, ReplicaContainers containers, Deliveries deliveries) {
+        this.listener = listener;
+        this.broker = listener.broker();
+        this.containers = containers;
+        this.deliveries = deliveries;
+    }
+
+    Started listener() {
+        return listener;
+    }
+
+    Deliveries deliveries() {
+        return deliveries;
+    }
+
+    /** @param check is run regularly while a container runs */
+    void consume(Runnable check) throws Exception {
+        while (!containers.isStarted()) {
+            deliveries.recovered();
+            if (deliveries.awaitDrain(CHECK_INTERVAL)) {
+                return;
+            }
+        }
+        try {
+            boolean isReplaced;
+            do {
+                isReplaced = runContainer(check);
+            } while (isReplaced);
+        } finally {
+            retired.forEach(CompletableFuture::join);
+        }
+    }
+
+    /** Returns whether another container is to replace it. */
+    private boolean runContainer(Runnable check) throws Exception {
+        ReplicaContainer container;
+        synchronized (broker) {
+            container = new ReplicaContainer(
+                    this, containers.freeNumber(), listener.prefetch().choose(), broker.queues());
+            container.create(broker);
+            if (!containers.add(container)) {
+                return false;
+            }
+        }
+        boolean isOutdated = false;
+        try {
+            container.start(broker);
+            while (!isOutdated && !deliveries.awaitDrain(CHECK_INTERVAL) && !container.isToStop()) {
+                if (!container.springs().isRunning()) {
+                    followStop(container);
+                    break;
+                }
+                broker.applyPauses(container.springs());
+                check.run();
+                isOutdated = container.prefetch() != listener.prefetch().choose()
+                        || !container.queues().equals(broker.queues());
+            }
+        } finally {
+            retire(container, isOutdated);
+        }
+        return isOutdated;
+    }
+
+    /** A returned message may lose one of its attempts, so a container returns only much work, and only if it is not replaced. */
+    private void retire(ReplicaContainer container, boolean isReplaced) {
+        boolean runsHeld = !containers.isClosing()
+                && (isReplaced || broker.countsReturns() || listener.prefetch().isLittle(container.prefetch()));
+        int replaced = isReplaced ? 1 : 0;
+        countReplaced(replaced);
+        retired.removeIf(CompletableFuture::isDone);
+        retired.add(container.stop(runsHeld).thenRun(() -> {
+            containers.remove(container);
+            countReplaced(-replaced);
+        }));
+    }
+
+    /**
+     * The container has stopped without Swell. After an error a new one follows. If an error handler or the receiver of an event has
+     * stopped it, the whole listener stops, as the plain one would.
+     */
+    private void followStop(ReplicaContainer container) throws InterruptedException {
+        do {
+            if (deliveries.awaitDrain(CHECK_INTERVAL) || container.isToStop()) {
+                return;
+            }
+        } while (!container.springs().isRunning() && broker.isStopping(container.springs()));
+        if (container.isAborted()) {
+            throw new IllegalStateException("the listener's container has stopped; its log says why");
+        }
+        if (container.springs().isRunning()) {
+            return;
+        }
+        broker.registered().stop(() -> {});
+        while (!containers.isStarted() && !deliveries.awaitDrain(CHECK_INTERVAL)) {
+            if (container.springs().isRunning()) { // the application has started it again
+                broker.registered().start();
+                Containers.finish(container.springs());
+            }
+        }
+    }
+
+    /** Runs a job of any of its containers, on that container's thread. */
+    <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
+        takeSlot();
+        try {
+            long beganNanos = System.nanoTime();
+            T result = deliveries.run(messages, job);
+            listener.prefetch()
+                    .ended(messages, System.nanoTime() - beganNanos); // a quick failure says nothing about jobs
+            return result;
+        } finally {
+            freeSlot();
+        }
+    }
+
+    /** One container keeps to its concurrency by itself. */
+    private synchronized void takeSlot() throws InterruptedException {
+        while (replacedContainers > 0 && runningJobs >= deliveries.slots()) {
+            wait();
+        }
+        runningJobs++;
+    }
+
+    private synchronized void freeSlot() {
+        runningJobs--;
+        if (replacedContainers > 0) {
+            notifyAll();
+        }
+    }
+
+    private synchronized void countReplaced(int change) {
+        replacedContainers += change;
+        notifyAll();
+    }
+}

@@ -1,0 +1,119 @@
+package io.swell.spring.listeners;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/** One of Spring's containers, with the settings that it was created for and the replica that counts its jobs. Thread-safe. */
+final class ReplicaContainer {
+
+    private final ListenerReplica replica;
+    private final int number;
+    private final int prefetch;
+    private final List<String> queues;
+    private final CompletableFuture<Void> startEnded = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final AtomicBoolean isToStop = new AtomicBoolean();
+    private volatile @Nullable SmartLifecycle springs;
+    private volatile boolean isAborted;
+
+    ReplicaContainer(ListenerReplica replica, int number, int prefetch, List<String> queues) {
+        this.replica = replica;
+        this.number = number;
+        this.prefetch = prefetch;
+        this.queues = queues;
+    }
+
+    void create(BrokerAdapter broker) throws Exception {
+        springs = broker.newContainer(this);
+    }
+
+    SmartLifecycle springs() {
+        return requireNonNull(springs);
+    }
+
+    void start(BrokerAdapter broker) {
+        try {
+            broker.applyPauses(springs());
+            springs().start();
+        } finally {
+            startEnded.complete(null);
+        }
+    }
+
+    /**
+     * May be called again, and during the start. It is not destroyed, since that would remove the timers that it shares with others.
+     *
+     * @param runsHeld whether it runs its prefetched messages instead of returning them
+     */
+    CompletableFuture<Void> stop(boolean runsHeld) {
+        if (!isToStop.getAndSet(true)) {
+            var unused = startEnded
+                    .thenCompose(ended -> Containers.stop(springs(), runsHeld))
+                    .whenComplete((ended, failure) -> {
+                        if (failure != null) {
+                            failed(failure);
+                        }
+                        stopped.complete(null);
+                    });
+        }
+        return stopped;
+    }
+
+    boolean isToStop() {
+        return isToStop.get();
+    }
+
+    boolean isAborted() {
+        return isAborted;
+    }
+
+    /** Among the listener's containers in this JVM, from 0. */
+    int number() {
+        return number;
+    }
+
+    int prefetch() {
+        return prefetch;
+    }
+
+    List<String> queues() {
+        return queues;
+    }
+
+    int slots() {
+        return replica.deliveries().slots();
+    }
+
+    Duration longestJob() {
+        return replica.listener().config().gracefulShutdownTimeout();
+    }
+
+    <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
+        return replica.run(messages, job);
+    }
+
+    /** A lower prefetch than the application's would do harm now. */
+    void restorePrefetch() {
+        replica.listener().prefetch().restore();
+    }
+
+    void failed(Throwable cause) {
+        replica.deliveries().failed(cause);
+    }
+
+    void recovered() {
+        replica.deliveries().recovered();
+    }
+
+    /** The library stops it because of an error, not because the application has asked for that. */
+    void aborted() {
+        isAborted = true;
+    }
+}

@@ -1,0 +1,78 @@
+package io.swell.spring.listeners;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The containers of one listener in this JVM, and whether the application lets them run. Thread-safe. */
+final class ReplicaContainers {
+
+    private final List<ReplicaContainer> all = new CopyOnWriteArrayList<>();
+    private volatile boolean isStarted;
+    private volatile boolean wasStarted;
+    private volatile boolean isClosing;
+
+    /** The replicas start their containers shortly afterwards. */
+    synchronized void start() {
+        isStarted = true;
+        wasStarted = true;
+    }
+
+    /** No further job begins. Completes when the running jobs have ended, or immediately while the context closes. */
+    CompletableFuture<Void> stop() {
+        synchronized (this) {
+            isStarted = false;
+        }
+        CompletableFuture<Void> stopped = CompletableFuture.allOf(
+                all.stream().map(container -> container.stop(false)).toArray(CompletableFuture[]::new));
+        return isClosing ? completedFuture(null) : stopped;
+    }
+
+    /** The caller may be one of the jobs, so the wait has a limit. */
+    void stopWithin(Duration limit) {
+        stop().completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
+    void close() {
+        isClosing = true;
+    }
+
+    boolean isStarted() {
+        return isStarted;
+    }
+
+    boolean wasStarted() {
+        return wasStarted;
+    }
+
+    boolean isClosing() {
+        return isClosing;
+    }
+
+    /** Returns false if the application has stopped the listener. */
+    synchronized boolean add(ReplicaContainer container) {
+        return isStarted && all.add(container);
+    }
+
+    void remove(ReplicaContainer container) {
+        all.remove(container);
+    }
+
+    /** The lowest number that no container has. */
+    int freeNumber() {
+        return IntStream.iterate(0, number -> number + 1)
+                .filter(number -> all.stream().noneMatch(container -> container.number() == number))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    <C> Stream<C> stream(Class<C> type) {
+        return all.stream().map(container -> type.cast(container.springs()));
+    }
+}
