@@ -25,6 +25,8 @@ public final class RabbitBroker implements AutoCloseable {
 
     private final List<Integer> ports = FreePorts.several(3);
     private final List<Process> processes = new ArrayList<>();
+    private final ProcessBuilder server = new ProcessBuilder(PROGRAM);
+    private final Path home;
 
     /** Starts it on the loopback address, with its files in this folder. */
     public RabbitBroker(Path home) throws IOException {
@@ -37,7 +39,7 @@ public final class RabbitBroker implements AutoCloseable {
                 default_permissions.write = ^(?!secret).*
                 """
                         .formatted(ports.get(0)));
-        ProcessBuilder server = new ProcessBuilder(PROGRAM);
+        this.home = home;
         Map<String, String> variables = server.environment();
         variables.put("HOME", home.toString());
         variables.put("ERL_EPMD_ADDRESS", "127.0.0.1");
@@ -62,6 +64,14 @@ public final class RabbitBroker implements AutoCloseable {
 
     public int port() {
         return ports.get(0);
+    }
+
+    /** Stops it in an orderly way, so that it keeps its durable queues, and starts it again. */
+    public void restart() throws IOException {
+        Process stopping = processes.remove(1);
+        stopping.destroy();
+        stopping.onExit().join();
+        start(server, port(), home);
     }
 
     private void start(ProcessBuilder command, int port, Path home) throws IOException {

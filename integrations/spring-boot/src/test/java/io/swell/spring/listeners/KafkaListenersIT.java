@@ -3,14 +3,43 @@ package io.swell.spring.listeners;
 import static io.swell.spring.listeners.TestBroker.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
 import io.swell.spring.SwellDeployment;
+import io.swell.spring.listeners.ListenerStory.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.TopicPartition;
+import org.springframework.kafka.config.ContainerCustomizer;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ConsumerSeekAware;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
+import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
+import org.springframework.kafka.retrytopic.RetryTopicConfigurationBuilder;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.util.backoff.FixedBackOff;
 
 final class KafkaListenersIT extends ListenerChecks<KafkaServer> {
 
@@ -22,6 +51,188 @@ final class KafkaListenersIT extends ListenerChecks<KafkaServer> {
     @Override
     String missing() {
         return "does not exist";
+    }
+
+    @Override
+    Collection<MessageListenerContainer> containers(ApplicationContext context) {
+        return context.getBean(KafkaListenerEndpointRegistry.class).getListenerContainers();
+    }
+
+    @Import(KafkaServer.Setup.class)
+    @SwellDeployment("invoices")
+    @KafkaListener(id = "${queue}", topics = "${queue}")
+    record WithHandlers(Work work) {
+
+        @KafkaHandler
+        void text(String invoice) throws Exception {
+            work.run(invoice);
+        }
+    }
+
+    @Override
+    Class<?> withHandlers() {
+        return WithHandlers.class;
+    }
+
+    @Import({BootSupport.class, ListenerStory.Setup.class})
+    record Story(Journal journal) {
+
+        @Bean
+        static ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>> modes() {
+            return container -> {
+                container
+                        .getContainerProperties()
+                        .setAckMode(container.getListenerId().equals("manual") ? AckMode.MANUAL : AckMode.BATCH);
+                container.getContainerProperties().setPollTimeout(200);
+            };
+        }
+
+        @Bean
+        static DefaultErrorHandler errors(KafkaTemplate<?, ?> template) {
+            var errors = new DefaultErrorHandler(
+                    new DeadLetterPublishingRecoverer(
+                            template,
+                            (record, failure) ->
+                                    new org.apache.kafka.common.TopicPartition(record.topic() + "-dead", 0)),
+                    new FixedBackOff(0, 1));
+            errors.setSeekAfterError(false); // each seek would wait for the fetch that is under way
+            return errors;
+        }
+
+        @SwellDeployment("invoices")
+        @KafkaListener(id = "automatic", groupId = "${queue}", topics = "${queue}")
+        void automatic(String message) {
+            if (!journal.attempt(message)) {
+                throw new IllegalStateException(message);
+            }
+        }
+
+        @SwellDeployment("manual")
+        @KafkaListener(id = "manual", groupId = "${queue}-manual", topics = "${queue}-manual")
+        void manual(String message, Acknowledgment acknowledgment) {
+            automatic(message);
+            acknowledgment.acknowledge();
+        }
+
+        @KafkaListener(
+                id = "dead",
+                groupId = "${queue}-dead",
+                topics = {"${queue}-dead", "${queue}-manual-dead"},
+                concurrency = "1")
+        void dead(String message) {
+            journal.dead.add(message);
+        }
+    }
+
+    @Test
+    void aStoryEndsAsWithAPlainListener() throws Exception {
+        new ListenerStory(this).play(Story.class, "spring.kafka.listener");
+    }
+
+    @Import({KafkaServer.Setup.class, ListenerStory.Setup.class})
+    record Observed(Work work) {
+
+        @Bean
+        static ObservationRegistry observations(MeterRegistry meters) {
+            ObservationRegistry registry = ObservationRegistry.create();
+            registry.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+            return registry;
+        }
+
+        @Bean
+        static RecordFilterStrategy<Object, Object> skips() {
+            return record -> record.value().equals("skipped");
+        }
+
+        @SwellDeployment("invoices")
+        @KafkaListener(id = "${queue}", topics = "${queue}")
+        void send(String invoice) throws Exception {
+            work.run(invoice);
+        }
+    }
+
+    @Test
+    void observesEachRecordOnceAndWithItsOwnError() throws Exception {
+        broker().send(queue, List.of("good", "skipped", "bad"));
+        try (ListenerNode node = node(Observed.class, "spring.kafka.listener.observation-enabled=true")) {
+            node.letAllRun();
+            MeterRegistry meters = node.context.getBean(MeterRegistry.class);
+            await().untilAsserted(() -> assertThat(meters.find("spring.kafka.listener").timers().stream()
+                            .collect(Collectors.toMap(timer -> timer.getId().getTag("error"), Timer::count, Long::sum)))
+                    .isEqualTo(Map.of("none", 2L, "IOException", 1L)));
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aPauseHoldsForNewReplicasAndIdlePollsKeepTheirSize(CapturedOutput log) throws Exception {
+        try (ListenerNode node = node(
+                "spring.kafka.listener.idle-between-polls=100ms",
+                "spring.kafka.listener.poll-timeout=200ms",
+                "logging.level.io.swell.spring.listeners=info")) {
+            assertThat(log).contains("leaves max.poll.records as it is");
+            node.letAllRun();
+            MessageListenerContainer container =
+                    containers(node.context).iterator().next();
+            container.pause();
+            node.scale(2);
+            List<String> sent = send(6);
+            await().untilAsserted(
+                            () -> assertThat(container.getAssignedPartitions()).hasSize(6));
+            node.awaitStatus(
+                    status -> container.isContainerPaused() && status.detail().contains("stopped or paused"));
+            assertThat(node.begun).isEmpty();
+            container.resume();
+            await().until(() -> node.ended.containsAll(sent));
+        }
+    }
+
+    @Import(BootSupport.class)
+    record Halting(Work work) implements ConsumerSeekAware {
+
+        @Bean
+        static CommonContainerStoppingErrorHandler errors() {
+            return new CommonContainerStoppingErrorHandler();
+        }
+
+        @SwellDeployment("invoices")
+        @KafkaListener(id = "${queue}", topics = "${queue}")
+        void send(String invoice) throws Exception {
+            work.run(invoice);
+        }
+    }
+
+    @Test
+    void aListenerThatSeeksKeepsAReplicaAndAnErrorHandlerCanStopIt() throws Exception {
+        try (ListenerNode node = node(Halting.class, ListenerNode.SCALING + "max-replicas=1")) {
+            node.awaitStatus(status -> status.running() == 1 && status.reason().contains("may seek"));
+            broker().send(queue, List.of("bad"));
+            node.awaitStatus(status -> status.detail().contains("the application has stopped"));
+            MessageListenerContainer container =
+                    containers(node.context).iterator().next();
+            assertThat(container.isRunning()).isFalse();
+            assertThat(container.isInExpectedState()).isFalse();
+            assertThat(node.begun).containsExactly("bad");
+
+            container.start();
+            await().until(() -> node.begun.size() == 2);
+        }
+    }
+
+    @Import(KafkaServer.Application.class)
+    static class Retried {
+
+        @Bean
+        static RetryTopicConfiguration retries(KafkaTemplate<?, ?> template) {
+            return RetryTopicConfigurationBuilder.newInstance()
+                    .doNotAutoCreateRetryTopics()
+                    .create(template);
+        }
+    }
+
+    @Test
+    void namesRetryTopicsAsTheReason() {
+        assertRefused(Retried.class, "Application.send: a RetryTopicConfiguration");
     }
 
     @Import(KafkaServer.Setup.class)

@@ -92,6 +92,11 @@ final class KafkaServer implements TestBroker {
     }
 
     @Override
+    public void restart() {
+        broker.restart();
+    }
+
+    @Override
     public void kill() {
         if (!isKilled) {
             isKilled = true;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
 
 /** What must hold for each broker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,6 +47,12 @@ abstract class ListenerChecks<B extends TestBroker> {
 
     /** A part of the status if the queue is missing. */
     abstract String missing();
+
+    /** What Spring's registry lists. */
+    abstract Collection<? extends SmartLifecycle> containers(ApplicationContext context);
+
+    /** Has the deployment {@code invoices} as a listener on a class. */
+    abstract Class<?> withHandlers();
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
@@ -73,7 +82,14 @@ abstract class ListenerChecks<B extends TestBroker> {
 
     ListenerNode node(Class<?> application, String... properties) {
         List<String> all = new ArrayList<>(broker().properties());
-        Stream.of(
+        all.addAll(scaling("invoices"));
+        all.add("queue=" + queue);
+        all.addAll(List.of(properties));
+        return new ListenerNode(application, all);
+    }
+
+    static List<String> scaling(String deployment) {
+        return Stream.of(
                         "min-replicas=0",
                         "initial-replicas=0",
                         "max-replicas=3",
@@ -83,10 +99,8 @@ abstract class ListenerChecks<B extends TestBroker> {
                         "downscale-delay=0s",
                         "downscale-to-zero-delay=0s",
                         "look-back-period=2s")
-                .forEach(setting -> all.add(SCALING + setting));
-        all.add("queue=" + queue);
-        all.addAll(List.of(properties));
-        return new ListenerNode(application, all);
+                .map(setting -> "swell.deployments." + deployment + ".autoscaling." + setting)
+                .toList();
     }
 
     List<String> send(int count) throws Exception {
@@ -139,6 +153,34 @@ abstract class ListenerChecks<B extends TestBroker> {
             node.scale(1);
             await().until(() -> node.ended.containsAll(sent));
             assertThat(node.begun).containsExactlyInAnyOrderElementsOf(sent);
+        }
+    }
+
+    @Test
+    void theRegistryStopsAndStartsAListenerOnAClass() throws Exception {
+        try (ListenerNode node = node(withHandlers())) {
+            node.letAllRun();
+            SmartLifecycle container = containers(node.context).iterator().next();
+            assertThat(container.isRunning()).isTrue();
+            container.stop();
+            node.awaitStatus(status -> status.reason().contains("the application has stopped"));
+            send(2);
+            await().until(() -> node.status().queued() == 2);
+            await().during(A_WHILE).until(() -> node.status().target() == 0);
+
+            node.scale(1);
+            container.start();
+            await().until(() -> node.ended.size() == 2);
+
+            CompletableFuture<Void> stopped = new CompletableFuture<>();
+            container.stop(() -> stopped.complete(null));
+            await().until(stopped::isDone);
+            assertThat(container.isRunning()).isFalse();
+            send(3);
+            node.awaitStatus(status -> status.queued() == 3 && status.detail().contains("the application has stopped"));
+            assertThat(node.begun).hasSize(2);
+            container.start();
+            await().until(() -> node.ended.size() == 5);
         }
     }
 

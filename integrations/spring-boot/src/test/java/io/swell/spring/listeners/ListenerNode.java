@@ -79,25 +79,41 @@ final class ListenerNode implements Work, AutoCloseable {
     }
 
     void scale(int replicas) {
+        scale("invoices", replicas);
+    }
+
+    void scale(String deployment, int replicas) {
         awaitStatus(status -> true);
         context.getBean(Swell.class)
                 .orders()
-                .scale("invoices", replicas, Optional.empty())
+                .scale(deployment, replicas, Optional.empty())
                 .toCompletableFuture()
                 .join();
     }
 
     DeploymentStatus status() {
-        return context.getBean(Swell.class)
+        return status("invoices");
+    }
+
+    DeploymentStatus status(String deployment) {
+        return context
+                .getBean(Swell.class)
                 .status(TestBroker.PATIENCE)
                 .toCompletableFuture()
                 .join()
                 .deployments()
-                .get(0);
+                .stream()
+                .filter(status -> status.deployment().name().equals(deployment))
+                .findAny()
+                .orElseThrow();
     }
 
     void awaitStatus(Predicate<DeploymentStatus> expected) {
         await().ignoreExceptions().until(this::status, expected);
+    }
+
+    void awaitReplicas(int count) {
+        awaitStatus(status -> status.running() == count && status.starting() + status.draining() == 0);
     }
 
     /** As before a pool removes the node. */

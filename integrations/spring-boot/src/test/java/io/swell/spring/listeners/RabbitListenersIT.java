@@ -5,18 +5,37 @@ import static io.swell.spring.listeners.TestBroker.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.acme.invoices.Invoices;
+import com.rabbitmq.client.Channel;
 import io.swell.spring.SwellDeployment;
+import io.swell.spring.listeners.ListenerStory.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.amqp.ImmediateRequeueAmqpException;
+import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.annotation.Queue;
+import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.support.AmqpHeaders;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.messaging.handler.annotation.Header;
 
 final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
 
@@ -30,6 +49,202 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         return "NOT_FOUND";
     }
 
+    @Override
+    Collection<? extends SmartLifecycle> containers(ApplicationContext context) {
+        return context.getBean(RabbitListenerEndpointRegistry.class).getListenerContainers();
+    }
+
+    @RabbitListener(queues = "${queue}")
+    record Receiver(Work work) {
+
+        @RabbitHandler
+        void text(String invoice) throws Exception {
+            work.run(invoice);
+        }
+
+        @RabbitHandler
+        void bytes(byte[] invoice) {}
+    }
+
+    @Import(RabbitServer.Setup.class)
+    static class WithHandlers {
+
+        @Bean
+        @SwellDeployment("invoices")
+        Receiver receiver(Work work) {
+            return new Receiver(work);
+        }
+    }
+
+    @Override
+    Class<?> withHandlers() {
+        return WithHandlers.class;
+    }
+
+    @Import({RabbitServer.Setup.class, ListenerStory.Setup.class})
+    record Story(Journal journal) {
+
+        @SwellDeployment("invoices")
+        @RabbitListener(queues = "${queue}", concurrency = "2")
+        void automatic(String message) {
+            if (!journal.attempt(message)) {
+                throw message.startsWith("bad")
+                        ? new IllegalStateException()
+                        : new ImmediateRequeueAmqpException("later");
+            }
+        }
+
+        @SwellDeployment("manual")
+        @RabbitListener(queues = "${queue}-manual", ackMode = "MANUAL")
+        void manual(String message, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) throws IOException {
+            if (journal.attempt(message)) {
+                channel.basicAck(tag, false);
+            } else {
+                channel.basicReject(tag, !message.startsWith("bad"));
+            }
+        }
+
+        @RabbitListener(
+                id = "dead",
+                queues = {"${queue}-dead", "${queue}-manual-dead"})
+        void dead(String message) {
+            journal.dead.add(message);
+        }
+    }
+
+    @Test
+    void aStoryEndsAsWithAPlainListener() throws Exception {
+        new ListenerStory(this).play(Story.class, "spring.rabbitmq.listener");
+    }
+
+    @Test
+    void messagesThatReturnAgainAndAgainLetOthersPass() throws Exception {
+        broker().send(queue, Collections.nCopies(8, "bad")); // more than all replicas have slots
+        List<String> sent = send(20);
+        try (ListenerNode node = node("spring.rabbitmq.listener.simple.default-requeue-rejected=true")) {
+            node.letAllRun();
+            await().until(() -> node.ended.containsAll(sent));
+        }
+    }
+
+    @Import(RabbitServer.Setup.class)
+    record TwoQueues(Work work) {
+
+        @Bean
+        static org.springframework.amqp.core.Queue own(@Value("${queue}-own") String name) {
+            return QueueBuilder.durable(name).build();
+        }
+
+        @SwellDeployment("invoices")
+        @RabbitListener(queues = {"${queue}", "${queue}-own"})
+        void send(String invoice) throws Exception {
+            work.run(invoice);
+        }
+    }
+
+    @Test
+    void declaresItsQueueAgainAndKeepsAReplicaWhileAnotherIsMissing() throws Exception {
+        try (ListenerNode node = node(TwoQueues.class, "swell.longest-job=1s")) {
+            await().until(() -> broker().admin().getQueueInfo(queue + "-own") != null);
+            broker().delete(queue + "-own");
+            await().until(() -> broker().admin().getQueueInfo(queue + "-own") != null);
+
+            broker().delete(queue);
+            node.awaitStatus(status -> status.running() == 1 && status.detail().contains("a queue cannot be read"));
+            broker().create(queue);
+            node.awaitStatus(status -> status.target() == 0 && !status.degraded());
+        }
+    }
+
+    @Import(RabbitServer.Setup.class)
+    static class Later {
+        final BlockingQueue<Callable<?>> acknowledgements = new LinkedBlockingQueue<>();
+
+        @SwellDeployment("invoices")
+        @RabbitListener(queues = "${queue}", ackMode = "MANUAL")
+        void collect(String message, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) {
+            acknowledgements.add(() -> {
+                channel.basicAck(tag, true);
+                return tag;
+            });
+        }
+    }
+
+    @Test
+    void aListenerThatAcknowledgesLaterKeepsItsPrefetchAndItsReplica() throws Exception {
+        try (ListenerNode node = node(Later.class, SCALING + "backlog.service-time=1ms")) {
+            var due = node.context.getBean(Later.class).acknowledgements;
+            send(5);
+            node.awaitStatus(
+                    status -> status.reason().contains("one replica stays, since the listener holds messages"));
+            assertThat(due).hasSize(5);
+            List.copyOf(due).get(4).call();
+            node.awaitReplicas(0);
+            assertThat(due).hasSize(5);
+        }
+    }
+
+    @Import(RabbitServer.Application.class)
+    static class Expiring {
+
+        @Bean
+        static org.springframework.amqp.core.Queue own(@Value("${queue}") String name) {
+            return QueueBuilder.durable(name).ttl(100).build();
+        }
+    }
+
+    @Test
+    void aQueueThatDropsWaitingMessagesKeepsAReplica() {
+        queue += "-expiring";
+        try (ListenerNode node = node(Expiring.class)) {
+            node.awaitStatus(status -> status.running() == 1 && status.reason().contains("has x-message-ttl"));
+        }
+    }
+
+    @Import(RabbitServer.Application.class)
+    static class Quorum {
+
+        @Bean
+        static org.springframework.amqp.core.Queue own(@Value("${queue}") String name) {
+            return QueueBuilder.durable(name).quorum().deliveryLimit(0).build();
+        }
+    }
+
+    @Test
+    void aDownscaleReturnsNothingToAQuorumQueue() throws Exception {
+        queue += "-quorum";
+        try (ListenerNode node = node(Quorum.class, "spring.rabbitmq.listener.simple.prefetch=50")) {
+            node.scale(1);
+            await().until(() -> broker().admin().getQueueInfo(queue) != null);
+            List<String> sent = send(20);
+            await().until(() -> node.running() > 0 && node.status().queued() == 0);
+            node.scale(0);
+            await().during(A_WHILE).until(() -> node.status().draining() == 1);
+            node.letAllRun();
+            node.awaitReplicas(0);
+            assertThat(node.ended).containsExactlyInAnyOrderElementsOf(sent);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void oneReplicaKeepsThePrefetchAndFollowsChangesOfItsQueues(CapturedOutput log) throws Exception {
+        try (ListenerNode node = node(
+                SCALING + "min-replicas=1",
+                SCALING + "initial-replicas=1",
+                SCALING + "max-replicas=1",
+                "logging.level.io.swell.spring.listeners=info")) {
+            assertThat(log).contains("does not scale", "leaves prefetch as it is");
+            node.letAllRun();
+            var container = (SimpleMessageListenerContainer)
+                    containers(node.context).iterator().next();
+            await().until(() -> container.getActiveConsumerCount() == 2);
+            container.addQueueNames(queue + "-dead");
+            broker().send(queue + "-dead", List.of("again"));
+            await().until(() -> node.ended.contains("again"));
+        }
+    }
+
     @Test
     void aDirectContainerReturnsWhatItHasPrefetched() throws Exception {
         checkDownscale("spring.rabbitmq.listener.type=direct", "spring.rabbitmq.listener.direct.prefetch=250");
@@ -38,8 +253,8 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void keepsTheApplicationsPrefetchAndWarnsOfIt(CapturedOutput log) throws Exception {
-        try (ListenerNode node = node(
-                "spring.rabbitmq.listener.simple.prefetch=250", SCALING + "max-replicas=1", "swell.longest-job=1h")) {
+        try (ListenerNode node = node("spring.rabbitmq.listener.simple.prefetch=250", "swell.longest-job=1h")) {
+            node.scale(1);
             send(150);
             await().during(A_WHILE)
                     .until(() -> node.running() > 0 && node.status().queued() == 0);

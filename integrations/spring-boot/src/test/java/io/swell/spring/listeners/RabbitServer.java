@@ -66,6 +66,16 @@ final class RabbitServer implements TestBroker {
         messages.forEach(message -> admin.getRabbitTemplate().convertAndSend(queue, message));
     }
 
+    RabbitAdmin admin() {
+        return admin;
+    }
+
+    @Override
+    public void restart() throws IOException {
+        broker.restart();
+        connection.resetConnection();
+    }
+
     @Override
     public void kill() {
         connection.destroy();

@@ -1,17 +1,26 @@
 package io.swell.spring.listeners;
 
 import static io.swell.spring.listeners.TestBroker.await;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.awspring.cloud.sqs.annotation.SqsHandler;
 import io.awspring.cloud.sqs.annotation.SqsListener;
+import io.awspring.cloud.sqs.listener.MessageListenerContainerRegistry;
+import io.awspring.cloud.sqs.listener.SqsHeaders;
+import io.awspring.cloud.sqs.listener.Visibility;
 import io.swell.spring.SwellDeployment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Import;
+import org.springframework.messaging.Message;
 
 final class SqsListenersIT extends ListenerChecks<SqsServer> {
 
@@ -23,6 +32,57 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
     @Override
     String missing() {
         return "QueueDoesNotExist";
+    }
+
+    @Override
+    Collection<? extends SmartLifecycle> containers(ApplicationContext context) {
+        return context.getBean(MessageListenerContainerRegistry.class).getListenerContainers();
+    }
+
+    @Import(SqsServer.Setup.class)
+    @SqsListener("${queue}")
+    record WithHandlers(Work work) {
+
+        @SqsHandler
+        @SwellDeployment("invoices")
+        void text(String invoice) throws Exception {
+            work.run(invoice);
+        }
+    }
+
+    @Override
+    Class<?> withHandlers() {
+        return WithHandlers.class;
+    }
+
+    @Import(SqsServer.Setup.class)
+    record Postponing(Work work) {
+
+        @SwellDeployment("invoices")
+        @SqsListener("${queue}")
+        void send(Message<String> invoice) throws Exception {
+            if (invoice.getPayload().equals("postponed")) {
+                requireNonNull(invoice.getHeaders().get(SqsHeaders.SQS_VISIBILITY_TIMEOUT_HEADER, Visibility.class))
+                        .changeTo(3_600);
+            }
+            work.run(invoice.getPayload());
+        }
+    }
+
+    @Test
+    void renewalEndsAtLongestJobAndAtTheApplicationsOwnChange() throws Exception {
+        queue += "-short";
+        broker().create(queue, Map.of("VisibilityTimeout", "3"));
+        broker().send(queue, List.of("postponed", "hung"));
+        try (ListenerNode node =
+                node(Postponing.class, "swell.longest-job=4s", ListenerNode.SCALING + "max-replicas=1")) {
+            await().until(() -> node.running() == 2);
+            try (ListenerNode other = node("swell.enabled=false")) {
+                other.letAllRun();
+                await().during(A_WHILE)
+                        .untilAsserted(() -> assertThat(other.ended).containsExactly("hung"));
+            }
+        }
     }
 
     @Import(SqsServer.Setup.class)
@@ -53,7 +113,7 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
         broker().create(
                         queue,
                         Map.of("VisibilityTimeout", "6", "FifoQueue", "true", "ContentBasedDeduplication", "true"));
-        try (ListenerNode node = node()) {
+        try (ListenerNode node = node("swell.longest-job=10m")) {
             List<String> sent = send(1);
             await().during(Duration.ofSeconds(8)).until(() -> !node.begun.isEmpty());
             assertThat(node.begun).containsExactlyElementsOf(sent);

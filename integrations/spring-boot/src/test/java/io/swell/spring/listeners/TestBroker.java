@@ -31,6 +31,10 @@ interface TestBroker {
 
     void send(String queue, List<String> messages) throws Exception;
 
+    default void restart() throws IOException {
+        throw new UnsupportedOperationException("this broker keeps nothing on disk");
+    }
+
     /** May be called again. */
     void kill();
 
