@@ -77,7 +77,7 @@ public final class Attention {
         return taken;
     }
 
-    /** @param atMicros when the deployment must be planned though nothing happens; replaces the earlier time */
+    /** Sets when the deployment must be planned though nothing happens, in place of an earlier time. */
     public void schedule(DeploymentId deployment, long atMicros) {
         Due before = dueOf.remove(deployment);
         if (before != null) {

@@ -349,7 +349,7 @@ public final class DeploymentState {
         attention.setUnplaced(id, replicaCount > 0);
     }
 
-    /** @param why a replica fits on no host, even an empty one; blank if it fits */
+    /** Notes why a replica fits on no host, even an empty one; blank if it fits. */
     public void setMisfit(String why) {
         if (misfit.isEmpty() != why.isEmpty()) {
             attention.routingChanged(id); // its routes say whether it can start

@@ -38,7 +38,7 @@ public final class Hang {
         hasNewFlaw = true;
     }
 
-    /** @param serving replicas that run or start */
+    /** Begins or ends a hang. While it lasts, the deployment keeps the {@code serving} replicas that ran or started at its beginning. */
     public void observe(List<Replica> running, int serving, Calls calls, long stableMicros, long now) {
         answeredBeforeFlaw = hasNewFlaw ? calls.answered() : answeredBeforeFlaw;
         awaitsAnswer = (hasNewFlaw || isUnderWay()) && calls.ongoing() > 0 && calls.answered() <= answeredBeforeFlaw;

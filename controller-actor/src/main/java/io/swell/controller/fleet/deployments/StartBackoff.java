@@ -48,7 +48,7 @@ public final class StartBackoff {
         failed(replica, false, detail, now);
     }
 
-    /** @param ranMicros a replica that ran for a stable time is replaced at once and does not count as a failure */
+    /** A replica that ran for a stable time is replaced immediately, and does not count as a failure. */
     public void crashed(Replica replica, long ranMicros, String detail, long now) {
         if (ranMicros < timing.stableMicros()) {
             crashes++;
@@ -167,7 +167,7 @@ public final class StartBackoff {
         return crashes > 0;
     }
 
-    /** @param lacking whether replicas are missing: otherwise failed starts do not matter */
+    /** Whether it has failed too often. Failed starts matter only while replicas are {@code lacking}. */
     public boolean isUnhealthy(boolean lacking) {
         return (lacking && failedStarts >= timing.maxStartFailures()) || crashes >= timing.maxStartFailures();
     }

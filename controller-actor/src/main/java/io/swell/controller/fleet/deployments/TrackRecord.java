@@ -22,7 +22,7 @@ public final class TrackRecord {
     private double measuredBytes;
     private double guessedBytes;
 
-    /** @param isAdopted whether an earlier controller has started it */
+    /** Notes that a version runs. One that is adopted from an earlier controller is not new. */
     public void ran(String version, boolean isAdopted, long now) {
         if (!hasRun(version)) {
             Map<String, Long> all = new HashMap<>(newUntilMicros);

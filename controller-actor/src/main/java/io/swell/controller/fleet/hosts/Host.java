@@ -114,7 +114,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         joinedMicros = micros;
     }
 
-    /** @param pools null if Swell never removes it */
+    /** Sets the pools that may remove it; null if Swell never does. */
     public void setRemovableBy(@Nullable NodeSupply pools) {
         supply = pools;
     }
@@ -205,7 +205,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return unable;
     }
 
-    /** @param problems by version; an empty one says that its replicas can start here */
+    /** Takes in its problems by version; an empty one says that its replicas can start here. */
     public void checked(Map<String, String> problems) {
         Map<String, String> known = new HashMap<>(unable);
         known.putAll(problems);
@@ -365,7 +365,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return hasCapacityFor(need, Map.of());
     }
 
-    /** @param released resources that would be free in addition */
+    /** Whether the replica would fit if these resources were free in addition. */
     public boolean hasCapacityFor(HostNeed need, Map<String, Double> released) {
         return fits(need.reserved(), free(), released);
     }

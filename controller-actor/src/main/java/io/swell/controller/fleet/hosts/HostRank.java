@@ -1,7 +1,7 @@
 package io.swell.controller.fleet.hosts;
 
 /**
- * Ranks the hosts that have capacity for a replica; the replica goes to the host with the lowest rank. {@link Placement} follows it
+ * Ranks the hosts that have capacity for a replica; the replica goes to the host with the lowest rank. The fleet follows it
  * with real replicas, and the node planner with those that it would add or move. The first of these that differs decides:
  *
  * <ol>

@@ -15,7 +15,7 @@ public final class Micros {
         return TimeUnit.MICROSECONDS.convert(duration);
     }
 
-    /** @param micros not negative */
+    /** Adds a duration that is not negative. */
     public static long after(long now, long micros) {
         long sum = now + micros;
         return sum < now ? NEVER : sum;

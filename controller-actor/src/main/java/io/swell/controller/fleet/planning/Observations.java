@@ -42,7 +42,7 @@ public final class Observations {
         this.attention = attention;
     }
 
-    /** @param changes that the host has accepted; replicas that they do not mention cost nothing */
+    /** Takes in changes that the host has accepted. Replicas that they do not mention cost nothing. */
     public void fold(Host host, HostChanges changes, long now) {
         changes.changed().forEach(observed -> show(host, observed, changes.sequence(), now));
         for (Replica replica : ended(host, changes)) {

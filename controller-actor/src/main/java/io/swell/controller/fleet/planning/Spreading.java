@@ -62,7 +62,7 @@ public final class Spreading {
         moving.add(deployment);
     }
 
-    /** @param again whether another replica of the deployment should be moved */
+    /** A move has ended. With {@code again}, another replica of the deployment is moved. */
     public void ended(DeploymentId deployment, boolean again) {
         if (moving.remove(deployment) && again) {
             waiting.add(deployment);

@@ -11,11 +11,11 @@ import io.swell.controller.fleet.hosts.Replica.LongStart;
 public enum StartLimit {
     /** No more than the target lacks, without the replicas that were given up since the load no longer needs them. */
     NOT_NEEDED,
-    /** While all replicas hang, only replacements start. See {@link Hang}. */
+    /** While all replicas hang, only replacements start. See {@code Hang}. */
     ALL_HANG,
     /** An update has few replicas beyond the target. See {@link RollingUpdate}. */
     SURGE,
-    /** After failures there is a pause, and then one start at a time. See {@link StartBackoff}. */
+    /** After failures there is a pause, and then one start at a time. See {@code StartBackoff}. */
     BACKOFF,
     /** A version that may crash nodes has one replica, or none. */
     CRASH_SUSPECT,

@@ -85,7 +85,7 @@ public final class StartLines {
         }
 
         /** Returns whether the line is empty. */
-        public boolean advance(long now) {
+        boolean advance(long now) {
             for (Replica replica : List.copyOf(underWay)) {
                 largestBytes = Math.max(largestBytes, host.heapOf(replica.id().deployment()));
                 if (!holdsUpOthers(replica, now)) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives out the turns of {@code max-retiring}, and closes and seals nodes, during one plan. Nodes get their turns in the order of {@link
+ * Gives out the turns of {@code max-retiring}, and closes and seals nodes, during one plan. Nodes get their turns in the order of {@code
  * RetireReason}, and nodes that are not needed get the rest. {@link Replacements}, {@link NodeExchange} and {@link Consolidation} only
  * propose where the replicas would go.
  */
