@@ -137,6 +137,8 @@ final class StatusText {
         }
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             lines.add(deployment.name() + " is " + deployment.health() + ": " + deployment.detail());
+        } else if (!deployment.detail().isEmpty()) {
+            lines.add(deployment.name() + ": " + deployment.detail());
         }
         if (!deployment.diagnosis().isEmpty()) {
             lines.add(deployment.name() + " has a bottleneck: " + deployment.diagnosis());

@@ -99,6 +99,13 @@ class OperatorTextTest {
     }
 
     @Test
+    void statusSaysWhyReplicasOfAHealthyDeploymentWait() {
+        DeploymentView waiting = deployment("model", "healthy", "5 replicas wait: start-one-first", 0, null);
+
+        assertThat(StatusText.ofAll(List.of(waiting), BERLIN)).contains("model: 5 replicas wait: start-one-first");
+    }
+
+    @Test
     void statusNamesABottleneckAndDividesTheResponseTime() {
         DeploymentView orders = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")
