@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -36,6 +37,7 @@ class ServerLoadTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String NODE = "akka.remote.artery.canonical.port = 0, swell.metrics-pusher.interval = 100ms\n";
 
+    private final AtomicBoolean hasStarted = new AtomicBoolean();
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final Swell swell = Swell.node(
                     ConfigFactory.parseString(
@@ -45,11 +47,20 @@ class ServerLoadTest {
                     swell.deployments.plain.hosted = false
                     """))
             .metrics(meters)
+            .readiness(() -> Optional.of("the application is starting").filter(why -> !hasStarted.get()))
             .start();
     private final ServerLoad load = swell.server("shop");
 
     @BeforeAll
-    void awaitReplica() {
+    void theReplicaRunsOnlyOnceItsNodeIsReady() {
+        awaitStatus(shop -> assertThat(shop.starting()).isOne());
+        await().atMost(PATIENCE)
+                .during(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> status().running() == 0);
+
+        hasStarted.set(true);
+
         awaitStatus(shop -> assertThat(shop.running()).isOne());
     }
 
@@ -58,14 +69,16 @@ class ServerLoadTest {
         swell.close();
     }
 
+    private DeploymentStatus status() {
+        return swell.status(Duration.ofSeconds(1))
+                .toCompletableFuture()
+                .join()
+                .deployments()
+                .get(1);
+    }
+
     private void awaitStatus(Consumer<DeploymentStatus> check) {
-        await().atMost(PATIENCE)
-                .ignoreExceptions()
-                .untilAsserted(() -> check.accept(swell.status(Duration.ofSeconds(1))
-                        .toCompletableFuture()
-                        .join()
-                        .deployments()
-                        .get(1)));
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> check.accept(status()));
     }
 
     private ServerRequest begin() {

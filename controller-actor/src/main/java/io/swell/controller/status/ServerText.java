@@ -9,9 +9,8 @@ final class ServerText {
     private ServerText() {}
 
     static ReplicaSizing of(ServerNodes.Summary nodes, int slots) {
-        String reason = "the load fills " + BottleneckText.number(Math.rint(100 * nodes.busy()) / 100)
-                + " nodes; a node is full at about " + BottleneckText.number(nodes.capacity())
-                + " running requests, limited by " + nodes.fullest();
+        String reason = "the load is " + Math.round(100 * nodes.busy()) + " % of one node, which is full at about "
+                + BottleneckText.number(nodes.capacity()) + " running requests, limited by " + nodes.fullest();
         return new ReplicaSizing(slots, nodes.cpu(), nodes.capacity() == 0 ? "" : reason, advice(nodes));
     }
 

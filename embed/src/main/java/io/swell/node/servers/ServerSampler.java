@@ -104,6 +104,10 @@ final class ServerSampler {
         cpuOfDeployments = cpu;
     }
 
+    boolean hasRequests() {
+        return requests.inside() > 0;
+    }
+
     void sample() {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - sampledNanos) / 1e9);

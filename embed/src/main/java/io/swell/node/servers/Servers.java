@@ -15,6 +15,7 @@ import io.swell.replica.host.OwnWork;
 import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -51,6 +52,7 @@ public final class Servers {
     private static final long METER_NUMBER = Long.MAX_VALUE;
 
     private static final long SAMPLE_MILLIS = 50;
+    private static final long IDLE_SAMPLE_MILLIS = 250;
     private static final long READING_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int READINGS_PER_IDLE_REPORT = 5;
 
@@ -67,9 +69,13 @@ public final class Servers {
             if (config.isServer()) {
                 AtomicReference<@Nullable RequestGauge> gauge = new AtomicReference<>();
                 replicas.put(config.id(), gauge);
-                handlers.register(config.id(), replica -> new ServerReplica(gauge));
+                handlers.register(config.id(), replica -> new ServerReplica(() -> has(config.id()), gauge));
             }
         }
+    }
+
+    private synchronized boolean has(DeploymentId deployment) {
+        return servers.containsKey(deployment.name());
     }
 
     /** A server that is drained, but is no load. */
@@ -90,7 +96,9 @@ public final class Servers {
         }
         return servers.computeIfAbsent(deployment.name(), first -> {
             CountedServer server = drained(new CountedServer.Reporting(deployment, links.registry(), replica::get));
-            NodeHealth.get(system).servesAlone();
+            if (settings.replicaHost().resources().amounts().containsKey(ResourceAmounts.SERVER)) {
+                NodeHealth.get(system).servesAlone(); // not a controller's pod, whose rollout must wait for the cluster
+            }
             links.pusher()
                     .tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), server.meter()));
             followSettings(deployment, server, links);
@@ -151,7 +159,7 @@ public final class Servers {
         boolean hasFailed = false;
         while (true) {
             try {
-                Thread.sleep(SAMPLE_MILLIS);
+                Thread.sleep(idleReadings == 0 || sampler.hasRequests() ? SAMPLE_MILLIS : IDLE_SAMPLE_MILLIS);
                 sampler.sample();
             } catch (InterruptedException e) {
                 return;
