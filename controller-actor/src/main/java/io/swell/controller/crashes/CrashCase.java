@@ -41,6 +41,8 @@ final class CrashCase {
     /** For the proven deployments to return, and for a supervisor to restart the lost node. */
     private static final long RECOVERY_MICROS = 20 * SECOND;
 
+    private static final long FIRST_PAUSE_MICROS = 15 * SECOND;
+
     /** @param isSole whether the node had one suspect only, in a replica that was started after the loss before */
     record Strike(ProcessId process, String evidence, boolean isSole) {}
 
@@ -189,7 +191,7 @@ final class CrashCase {
                 .count();
     }
 
-    /** Each further loss makes the pause four times as long. */
+    /** Each further loss makes the pause longer. */
     private long heldUntilMicros() {
         long beyond = soleLosses() - STRIKES_TO_BLAME;
         if (beyond < 0 || !mayDelay()) {
@@ -198,6 +200,11 @@ final class CrashCase {
         if (!isAtStart && lastSurvivedMicros >= 5 * MINUTE) {
             return latestMicros
                     + MINUTE; // it serves most of the time, and a long pause would do more harm than its crashes
+        }
+        if (evidence().isEmpty()) {
+            // The node may have been killed, so the first pause is short. It grows quickly only if neighbours suffer.
+            int doublings = (int) Math.min(beyond, 8) * (candidates.size() > 1 ? 3 : 1);
+            return latestMicros + Math.min(HOUR, FIRST_PAUSE_MICROS << doublings);
         }
         long factor = 1L << (2 * Math.min(beyond, 4));
         return latestMicros
@@ -238,6 +245,9 @@ final class CrashCase {
     private Standing standing() {
         if (isBlamed) {
             return Standing.BLAMED;
+        }
+        if (isAtStart && evidence().isEmpty() && soleLosses() > STRIKES_TO_BLAME) {
+            return Standing.NEVER_STARTS;
         }
         return soleCrashes() > 0 || soleLosses() >= STRIKES_TO_BLAME ? Standing.LIKELY : Standing.SUSPECTED;
     }

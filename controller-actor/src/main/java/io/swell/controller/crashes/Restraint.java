@@ -41,6 +41,13 @@ public record Restraint(
         SUSPECTED,
         /** It is the only suspect of a crash or of two losses, which is enough to end a canary. */
         LIKELY,
-        BLAMED
+        /** It is the only suspect of three lost starts. Without evidence that is no blame, but it has not come to run. */
+        NEVER_STARTS,
+        BLAMED;
+
+        /** Whether the deployment is unhealthy, and a recent update to this version is taken back. */
+        public boolean isUnhealthy() {
+            return this == NEVER_STARTS || this == BLAMED;
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.swell.controller.deploy;
 
 import io.swell.controller.crashes.DeploymentVersion;
-import io.swell.controller.crashes.Restraint;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.Quarantine;
@@ -70,7 +69,7 @@ public final class CrashFindings {
                         suspect.deployment(),
                         restraint.finding());
             }
-            if (restraint.standing() == Restraint.Standing.BLAMED) {
+            if (restraint.standing().isUnhealthy()) {
                 undo(suspect, restraint.finding(), nowMicros);
             }
         });
@@ -86,7 +85,11 @@ public final class CrashFindings {
                         && !HandlerQuestions.versionOf(before).equals(blamed.version())
                         && ChangeJudge.policyTrouble(before).isEmpty())
                 .ifPresent(before -> {
-                    AppliedDeployment applied = deployments.undo(before, "it " + finding, memory.term(), nowMillis);
+                    AppliedDeployment applied = deployments.undo(
+                            before,
+                            (finding.startsWith("suspected") ? "it is " : "it ") + finding,
+                            memory.term(),
+                            nowMillis);
                     log.warn("Took back an update that crashes nodes. deployment={}", before.id());
                     deployer.deploy(before, applied.status(), nowMicros);
                     memory.save(before.id(), applied);

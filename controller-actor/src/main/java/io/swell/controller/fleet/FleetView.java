@@ -63,7 +63,7 @@ public record FleetView(
     static DeploymentHealth health(DeploymentState deployment, boolean isNodeComing, long now) {
         boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
         if (!deployment.misfit().isEmpty()
-                || deployment.restraint().standing() == Restraint.Standing.BLAMED
+                || deployment.restraint().standing().isUnhealthy()
                 || deployment.backoff().isUnhealthy(lacking)) {
             return DeploymentHealth.UNHEALTHY;
         }

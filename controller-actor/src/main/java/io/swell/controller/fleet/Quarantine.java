@@ -52,7 +52,9 @@ public final class Quarantine {
     void joined(Host host, boolean isAlone, long now) {
         host.node()
                 .predecessor()
-                .filter(end -> !isAlone || !end.evidence().isEmpty())
+                .filter(end -> !isAlone
+                        || !end.evidence().isEmpty()
+                        || end.replicas().stream().anyMatch(each -> each.starting()))
                 .ifPresent(end -> {
                     List<Resident> residents = end.replicas().stream()
                             .filter(each -> !isServer(each.deployment()))
@@ -170,7 +172,7 @@ public final class Quarantine {
         }
         deployment.trackRecord().restrain(suspect.version(), restraint);
         deployment.regroup();
-        if (restraint.standing() == Standing.LIKELY || restraint.standing() == Standing.BLAMED) {
+        if (restraint.standing() == Standing.LIKELY || restraint.standing().isUnhealthy()) {
             deployment.trialOf(suspect.version()).ifPresent(trial -> trial.failed(restraint.finding()));
         }
         attention.touch(deployment.id());

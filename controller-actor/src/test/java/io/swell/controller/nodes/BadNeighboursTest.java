@@ -57,6 +57,37 @@ class BadNeighboursTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void twoKillsDuringAStartBlameNobodyAndDelayItOnlyBySeconds(int nodes) {
+        CrashingCluster world = fixed(nodes);
+        world.reportsExits = false;
+        world.cluster.scale(BAD, 1);
+        for (int second = 0; second < 300 && world.crashes < 2; second++) {
+            world.run(1);
+        }
+        world.lastsSeconds = Integer.MAX_VALUE;
+        world.run(45);
+
+        assertThat(world.crashes).isEqualTo(2);
+        assertThat(world.view(BAD).health()).isNotEqualTo(DeploymentHealth.UNHEALTHY);
+        assertThat(world.cluster.running(BAD)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aStartThatKeepsEndingItsNodeWithoutEvidenceIsContained(int nodes) {
+        CrashingCluster world = fixed(nodes);
+        world.reportsExits = false;
+        world.cluster.scale(BAD, 1);
+        world.run(900);
+
+        assertThat(world.crashes).isBetween(3, 6);
+        assertThat(world.view(BAD).health()).isEqualTo(DeploymentHealth.UNHEALTHY);
+        assertThat(world.view(BAD).detail()).startsWith("suspected").contains("cause unknown");
+        assertThat(world.view("shop").health()).isEqualTo(DeploymentHealth.HEALTHY);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {0, 20})
     void aProviderWithoutExitsContainsCrashesButBlamesNobody(int lastsSeconds) {
         CrashingCluster world = pooled("");
@@ -65,7 +96,7 @@ class BadNeighboursTest {
         world.cluster.scale(BAD, 1);
         world.run(900);
 
-        assertThat(world.everBlamed).isEmpty();
+        assertThat(world.everBlamed).doesNotContain("shop");
         assertThat(world.view(BAD).detail()).contains("suspected", "cause unknown");
         assertThat(world.view("shop").health()).isEqualTo(DeploymentHealth.HEALTHY);
     }

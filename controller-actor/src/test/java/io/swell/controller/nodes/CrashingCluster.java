@@ -67,7 +67,7 @@ final class CrashingCluster {
                     it.readyMicros >= cluster.now,
                     (cluster.now - it.readyMicros) / 1_000 + 9_000)));
             host.predecessor = Optional.of(new AbruptEnd(
-                    host.process, cutOff.stream().anyMatch(CutOff::starting) ? "it ended abruptly" : "", cutOff));
+                    host.process, code == 134 && reportsExits ? "the JVM wrote hs_err_pid1.log" : "", cutOff));
         } else if (reportsExits) {
             cluster.platform(host.pool)
                     .exits

@@ -40,7 +40,7 @@ public class CrashingUpdateIT {
     private Path folder;
 
     @Test
-    void theUpdateIsTakenBackAfterTwoCrashes() throws IOException {
+    void theUpdateIsTakenBackAfterThreeLostStarts() throws IOException {
         String settings = "swell { cluster.state-folder = \"" + folder
                 + "\", management { enabled = true, port = 0, controller-timeout = 30s } }";
         try (FaultCluster cluster = new FaultCluster("crashing-update", settings).withSeedNodes(1)) {
@@ -55,7 +55,7 @@ public class CrashingUpdateIT {
                             Aborting.class.getName(),
                             "handler-config",
                             Map.of("file", trigger.toString()))));
-            for (String saved : List.of("Aborting", "swell-crashes")) {
+            for (String saved : List.of("Aborting", "swell-crashes", "swell-crashes")) {
                 node.awaitKept(folder, saved);
                 Files.createFile(trigger);
                 assertThat(node.jvm().awaitExit(LONG)).isEqualTo(134);
@@ -66,7 +66,7 @@ public class CrashingUpdateIT {
             assertThat(node.ask("GET", "/deployments/work", "")
                             .at("/applied/why")
                             .asText())
-                    .startsWith("it crashes nodes: 2 nodes were lost while it started");
+                    .startsWith("it is suspected of crashing nodes: 3 nodes were lost while it started");
         }
     }
 }

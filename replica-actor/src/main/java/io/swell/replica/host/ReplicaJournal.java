@@ -106,21 +106,22 @@ final class ReplicaJournal {
                             Math.max(0, now - noted.millis())))
                     .toList();
             return Optional.of(new AbruptEnd(
-                    new ProcessId(address, Long.parseLong(header.group(1))),
-                    evidence(file, header.group(2), cutOff.get(0).starting()),
-                    cutOff));
+                    new ProcessId(address, Long.parseLong(header.group(1))), evidence(file, header.group(2)), cutOff));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty(); // there is none, or the machine lost power while it was written
         }
     }
 
-    /** HotSpot writes its report of a fatal error to the working directory. In a container each process has the same id. */
-    private static String evidence(Path file, String pid, boolean wasStarting) throws IOException {
+    /**
+     * HotSpot writes its report of a fatal error to the working directory. In a container each process has the same id. An end
+     * without one may as well be {@code kill -9} or a power cut.
+     */
+    private static String evidence(Path file, String pid) throws IOException {
         Path report = Path.of("hs_err_pid" + pid + ".log");
         if (Files.exists(report) && Files.getLastModifiedTime(report).compareTo(Files.getLastModifiedTime(file)) >= 0) {
             return "the JVM wrote " + report;
         }
-        return wasStarting ? "the JVM ended abruptly" : "";
+        return "";
     }
 
     /** How the last process at this address ended, if that was abrupt and no controller knows it yet. */

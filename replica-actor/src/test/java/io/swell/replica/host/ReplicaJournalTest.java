@@ -46,14 +46,14 @@ class ReplicaJournalTest {
         AbruptEnd end = restart().previous().orElseThrow();
 
         assertThat(end.process()).isEqualTo(FIRST);
-        assertThat(end.evidence()).isNotEmpty();
+        assertThat(end.evidence()).as("it may have been killed").isEmpty();
         assertThat(end.replicas())
                 .map(it -> it.deployment() + " " + it.version() + " " + it.starting())
                 .containsExactly("ocr b true", "shop a false");
     }
 
     @Test
-    void aKillOutsideOfStartsIsNoEvidenceAndIsReportedOnce() {
+    void aKillIsNoEvidenceAndIsReportedOnce() {
         runningShop();
 
         assertThat(restart().previous().orElseThrow().evidence()).isEmpty();
