@@ -154,7 +154,13 @@ final class ReplicaPicker {
             prefersWarm = running.replicas().stream()
                     .anyMatch(it -> !it.isWarming() && it.isUsable() && !isAvoided(it) && mayUse(it));
         }
-        return !prefersWarm || (key == null ? start.takes(lot, replica.reserved()) : start.takesKey(lot));
+        return !prefersWarm
+                || (key == null
+                        ? start.takes(
+                                lot,
+                                replica.reserved(),
+                                running.history().times().meanSlotNanos())
+                        : start.takesKey(lot));
     }
 
     /** A short wait for a warm replica beats a cold one that is busy. Not with a bounded queue, which would reject calls for it. */

@@ -5,11 +5,18 @@ import java.time.Duration;
 /**
  * Decides how many calls this process gives to a replica that warms up, by comparing their times with those of warm replicas.
  * A replica that is five times slower is offered about a fifth of the calls, and so is about as busy as the others, however many processes
- * call it. Its concurrency begins at one, and grows like TCP's window while it keeps up. Thread-safe.
+ * call it. Its concurrency begins at one, and grows like TCP's window while it keeps up. Long calls begin with more: cold code adds
+ * little to them, and the first answer comes late. Thread-safe.
  */
 public final class SlowStart {
 
     private static final double FIRST_SLOWNESS = 5;
+
+    /** Until it has answered, cold code is expected to add at most this to a call. */
+    private static final double FIRST_DELAY_NANOS = 1e9;
+
+    /** The first window lets a call begin this often, on average. */
+    private static final long FIRST_PACE_NANOS = Duration.ofMillis(250).toNanos();
 
     /** Code needs calls to become warm, so it is offered at least a tenth of them. */
     private static final double MOST_SLOWNESS = 10;
@@ -28,6 +35,7 @@ public final class SlowStart {
     private double slowness = FIRST_SLOWNESS;
     private double leastSlowness = FIRST_SLOWNESS;
     private int window = 1;
+    private boolean knowsUsual;
     private boolean wasNeeded;
     private long neededSinceNanos;
     private long neededUntilNanos;
@@ -39,17 +47,29 @@ public final class SlowStart {
      * @param concurrent calls of this process at the replica, with this one
      */
     public synchronized void ended(long tookNanos, long usualNanos, int concurrent, boolean wasAnswered) {
+        begin(usualNanos);
         double ratio = ((double) tookNanos + NETWORK_NANOS) / ((double) usualNanos + NETWORK_NANOS);
         if (usualNanos == 0 || (!wasAnswered && ratio < slowness)) {
             return;
         }
-        slowness = Math.min(MOST_SLOWNESS, slowness * Math.pow(ratio / slowness, WEIGHT));
+        double weight = Math.min(WEIGHT, 2.0 / window); // or chance would keep halving a large window
+        slowness = Math.min(MOST_SLOWNESS, slowness * Math.pow(ratio / slowness, weight));
         leastSlowness = Math.min(leastSlowness, slowness);
-        window = slowness <= KEEPS_UP ? Math.min(window + 1, 2 * concurrent) : Math.max(1, window / 2);
+        window =
+                slowness <= KEEPS_UP ? Math.max(window, Math.min(window + 1, 2 * concurrent)) : Math.max(1, window / 2);
+    }
+
+    private void begin(long usualNanos) {
+        if (!knowsUsual && usualNanos > 0) {
+            knowsUsual = true;
+            slowness = Math.min(FIRST_SLOWNESS, 1 + FIRST_DELAY_NANOS / (double) usualNanos);
+            window = (int) Math.max(1, Math.min(Integer.MAX_VALUE / 2, usualNanos / FIRST_PACE_NANOS));
+        }
     }
 
     /** Whether it is offered a call that has drawn this lot, from 0 to 1. */
-    public synchronized boolean takes(double lot, int concurrent) {
+    public synchronized boolean takes(double lot, int concurrent, long usualNanos) {
+        begin(usualNanos);
         return concurrent < window && lot * slowness < KEEPS_UP;
     }
 

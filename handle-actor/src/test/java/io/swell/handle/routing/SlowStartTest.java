@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls of 10 ms go to a warm replica, which a cold one joins. */
 final class SlowStartTest {
@@ -104,6 +106,30 @@ final class SlowStartTest {
         assertThat(pair.steady(100, 10)).isBetween(0.1, 0.3);
         pair.slowness = 1;
         assertThat(pair.steady(3_000, 2)).isBetween(0.45, 0.55);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0.4, 0.6", "4, 0.02, 0.2"})
+    void longCallsGoToANewReplicaByItsSpeedFromTheFirstMinuteOn(int slowness, double least, double most) {
+        SimulatedCalls swell = new SimulatedCalls();
+        swell.run(2, 200);
+        ReplicaLoad cold = swell.replicas().get(1);
+        cold.setReachable(false);
+        cold.setWarming(true);
+        swell.clock.after(60 * SECOND, () -> cold.setReachable(true));
+        int[] calls = new int[2];
+        swell.atReplica = (replica, work) -> {
+            calls[replica] += swell.clock.now >= 60 * SECOND ? 1 : 0;
+            return new Work(work.nanos() * (replica == 1 ? slowness : 1), false);
+        };
+        SplittableRandom random = new SplittableRandom(1);
+        for (long at = 0; at < 120 * SECOND; at += 100 * MILLI) {
+            Work work = new Work(Math.round(4e9 * (1 + random.nextExponential())), false);
+            swell.clock.after(at, () -> swell.call(0, work, 0, 600 * SECOND, outcome -> {}));
+        }
+        swell.clock.run();
+
+        assertThat((double) calls[1] / (calls[0] + calls[1])).isBetween(least, most);
     }
 
     @Test
