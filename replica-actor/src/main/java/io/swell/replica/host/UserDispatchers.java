@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
@@ -49,6 +50,12 @@ final class UserDispatchers {
     /** Passes on the gauge of each deployment that has threads of its own. */
     void forEachGauge(BiConsumer<DeploymentId, ThreadGauge> each) {
         gauges.forEach(each);
+    }
+
+    /** Empty if it has none of its own. */
+    List<Thread> threads(DeploymentId deployment) {
+        ThreadGauge gauge = gauges.get(deployment);
+        return gauge == null ? List.of() : gauge.threads();
     }
 
     /** What the deployment's threads have allocated; 0 if it has none of its own. */

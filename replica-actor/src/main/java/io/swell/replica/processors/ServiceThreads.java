@@ -5,6 +5,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +32,11 @@ public final class ServiceThreads implements Extension {
 
     public VirtualThreads of(DeploymentId deployment) {
         return byDeployment.computeIfAbsent(deployment, first -> new VirtualThreads());
+    }
+
+    public List<Thread> threads(DeploymentId deployment) {
+        VirtualThreads its = byDeployment.get(deployment);
+        return its == null ? List.of() : its.threads();
     }
 
     /** Estimates a reading for each of these deployments that has virtual threads. One thread only. */

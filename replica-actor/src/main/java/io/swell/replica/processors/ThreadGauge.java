@@ -95,6 +95,10 @@ public final class ThreadGauge {
         }
     }
 
+    public List<Thread> threads() {
+        return threads.stream().map(each -> each.thread).toList();
+    }
+
     /** What its present threads have allocated so far, garbage included. */
     @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     public long allocatedBytes() {

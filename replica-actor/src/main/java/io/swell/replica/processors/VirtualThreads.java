@@ -1,5 +1,6 @@
 package io.swell.replica.processors;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -35,6 +36,10 @@ public final class VirtualThreads {
     /** {@code Thread.isVirtual} came with Java 21. */
     static boolean isVirtual(Thread thread) {
         return thread.getClass().getName().equals("java.lang.VirtualThread");
+    }
+
+    public List<Thread> threads() {
+        return List.copyOf(threads);
     }
 
     public Sample sample() {
