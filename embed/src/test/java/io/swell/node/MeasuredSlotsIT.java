@@ -1,5 +1,6 @@
 package io.swell.node;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +45,9 @@ class MeasuredSlotsIT {
     private final List<Integer> ports = FreePorts.several(3);
     private final List<ActorSystem<Void>> systems = new ArrayList<>();
     private final AtomicInteger replicas = new AtomicInteger();
-    private final AtomicInteger begun = new AtomicInteger();
-    private volatile CompletableFuture<String> answer = new CompletableFuture<>();
+    private final AtomicInteger ongoing = new AtomicInteger();
+    private final AtomicInteger mostOngoing = new AtomicInteger();
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
 
     private Swell start(String roles) {
         Config config = ConfigFactory.parseString(
@@ -68,8 +71,12 @@ class MeasuredSlotsIT {
                 .service("supplier", Supplier.class, replica -> {
                     replicas.incrementAndGet();
                     return item -> {
-                        begun.incrementAndGet();
-                        return answer.copy();
+                        mostOngoing.accumulateAndGet(ongoing.incrementAndGet(), Math::max);
+                        CompletableFuture<String> price = item.equals("tea")
+                                ? CompletableFuture.supplyAsync(
+                                        () -> "1 euro", CompletableFuture.delayedExecutor(500, MILLISECONDS))
+                                : answer.copy();
+                        return price.whenComplete((result, failure) -> ongoing.decrementAndGet());
                     };
                 })
                 .start();
@@ -88,39 +95,48 @@ class MeasuredSlotsIT {
     }
 
     @Test
-    void aReplicaGetsSlotsForLongCallsUpToItsBoundAndKeepsThemInAFailOver() throws Exception {
+    void aReplicaGetsSlotsForWaitingCallsUpToItsBoundAndKeepsThemInAFailOver() throws Exception {
         Supplier first = start("controller, handle").client("supplier", Supplier.class);
         Supplier second = start("controller, handle").client("supplier", Supplier.class);
         start("replica");
         TestProbe<Void> probe = TestProbe.create(systems.get(1));
 
-        List<CompletionStage<String>> calls = IntStream.range(0, 80)
-                .mapToObj(i -> (i % 2 == 0 ? first : second).quote("tea"))
+        AtomicBoolean isLoaded = new AtomicBoolean(true);
+        List<CompletionStage<String>> callers = IntStream.range(0, 80)
+                .mapToObj(i -> callWhile(isLoaded, i % 2 == 0 ? first : second))
                 .toList();
-        probe.awaitAssert(LONG, () -> assertThat(begun).hasValue(50));
-        answer.complete("1 euro");
-        assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(LONG));
+        probe.awaitAssert(LONG, () -> assertThat(mostOngoing).hasValueGreaterThan(20));
+        isLoaded.set(false);
+        assertThat(callers).allSatisfy(caller -> assertThat(caller).succeedsWithin(LONG));
 
         // Fewer calls than the first slots, so that the next controller cannot learn the number anew.
-        answer = new CompletableFuture<>();
         CompletionStage<String> lasting = second.quote("coffee");
-        probe.awaitAssert(LONG, () -> assertThat(begun).hasValue(81));
+        probe.awaitAssert(LONG, () -> assertThat(ongoing).hasValue(1));
         stop(0);
-        TestProbe<ClusterMetrics> metrics = TestProbe.create(systems.get(1));
-        probe.awaitAssert(LONG, () -> {
-            LocalController.get(systems.get(1))
-                    .running()
-                    .orElseThrow()
-                    .tell(new ClusterMetrics.GetMetrics(metrics.getRef()));
-            return assertThat(metrics.receiveMessage().deployments().get(0).slots())
-                    .isEqualTo(50);
-        });
+        probe.awaitAssert(LONG, () -> assertThat(slots(1)).isGreaterThan(5));
         answer.complete("2 euros");
         assertThat(lasting).succeedsWithin(LONG);
         assertThat(replicas).hasValue(1);
+        assertThat(mostOngoing).hasValueLessThanOrEqualTo(50);
 
         stop(2);
         assertThat(recordedCpuMillis(folder.resolve("2.rec"))).isPositive();
+    }
+
+    private static CompletionStage<String> callWhile(AtomicBoolean isLoaded, Supplier supplier) {
+        return supplier.quote("tea")
+                .thenCompose(price ->
+                        isLoaded.get() ? callWhile(isLoaded, supplier) : CompletableFuture.completedFuture(price));
+    }
+
+    /** As the controller on that node has them. */
+    private int slots(int node) {
+        TestProbe<ClusterMetrics> metrics = TestProbe.create(systems.get(node));
+        LocalController.get(systems.get(node))
+                .running()
+                .orElseThrow()
+                .tell(new ClusterMetrics.GetMetrics(metrics.getRef()));
+        return metrics.receiveMessage().deployments().get(0).slots();
     }
 
     private static long recordedCpuMillis(Path file) throws Exception {

@@ -18,6 +18,7 @@ import java.time.Duration;
  * @param backend what the handlers share
  * @param cpu processors that a replica reserves; they matter for requests with a CPU time
  * @param warmUp for which code is slower in a new JVM; only simulations with nodes have JVMs
+ * @param heap of each node, or of each replica in a simulation without nodes
  */
 public record Conditions(
         int slots,
@@ -30,7 +31,8 @@ public record Conditions(
         int handles,
         Backend backend,
         double cpu,
-        Duration warmUp) {
+        Duration warmUp,
+        Heap heap) {
 
     /** The slots of a pod whose requests have CPU times: the default of Tomcat and Jetty. */
     public static final int POD_THREADS = 200;
@@ -68,7 +70,8 @@ public record Conditions(
                 handles,
                 Backend.UNLIMITED,
                 1,
-                Duration.ZERO);
+                Duration.ZERO,
+                Heap.UNKNOWN);
     }
 
     /** Every start takes the same time, and there is one handle. */
@@ -116,7 +119,8 @@ public record Conditions(
                 handles,
                 backend,
                 cpu,
-                warmUp);
+                warmUp,
+                heap);
     }
 
     public Conditions withBackend(Backend shared) {
@@ -131,7 +135,8 @@ public record Conditions(
                 handles,
                 shared,
                 cpu,
-                warmUp);
+                warmUp,
+                heap);
     }
 
     public Conditions withSlots(int each) {
@@ -146,7 +151,8 @@ public record Conditions(
                 handles,
                 backend,
                 cpu,
-                warmUp);
+                warmUp,
+                heap);
     }
 
     /** With the processors that the deployment's replicas reserve, or with one if they reserve none. */
@@ -162,7 +168,8 @@ public record Conditions(
                 handles,
                 backend,
                 cpuOf(config),
-                warmUp);
+                warmUp,
+                heap);
     }
 
     private static double cpuOf(DeploymentConfig config) {
@@ -198,7 +205,24 @@ public record Conditions(
                 handles,
                 backend,
                 cpu,
-                time);
+                time,
+                heap);
+    }
+
+    public Conditions withHeap(Heap its) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                warmUp,
+                its);
     }
 
     public double warmUpSeconds() {
@@ -212,7 +236,7 @@ public record Conditions(
 
     public Conditions withBounds(int fewest, int most) {
         return new Conditions(
-                slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu, warmUp);
+                slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu, warmUp, heap);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -18,6 +18,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.simulator.Backend;
 import io.swell.simulator.Contender;
+import io.swell.simulator.Heap;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.peers.Baseline;
@@ -132,6 +133,13 @@ final class SimulateCommand extends Subcommand {
     private @Nullable String warmUp;
 
     @Option(
+            names = "--heap",
+            paramLabel = "T+R",
+            description =
+                    "T percent of a heap are taken, and each running request holds R percent, such as 50+0.5. It limits max-ongoing-requests = auto.")
+    private @Nullable String heap;
+
+    @Option(
             names = "--bottleneck",
             paramLabel = "N[/node|/replica]",
             description =
@@ -215,6 +223,7 @@ final class SimulateCommand extends Subcommand {
                 ? OptionalInt.empty()
                 : OptionalInt.of(flags.wholeNumber("--warm-replicas", warmReplicas, 0, MOST_REPLICAS));
         Backend backend = backend(flags);
+        Heap held = heap(flags);
         CpuTimes cpu = cpuTimes(flags);
         flags.require(warmUp == null || nodeStart != null, "--warm-up", "needs --node-start", "given");
         Duration warming = warmUp == null ? Duration.ZERO : flags.duration("--warm-up", warmUp);
@@ -244,6 +253,10 @@ final class SimulateCommand extends Subcommand {
                 cluster.add(cpu);
                 loads = cluster.loads(cold, patience, warm).stream()
                         .map(load -> behind(backend, load).withWarmUp(warming))
+                        .map(load -> new Load(
+                                load.deployment(),
+                                load.trace(),
+                                load.conditions().withHeap(held)))
                         .toList();
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }
@@ -266,7 +279,14 @@ final class SimulateCommand extends Subcommand {
             LoadedTrace trace = cpu.addTo(chosen, read(new TraceOptions(chosen, law, named), random.split()));
             noteSchedule(contenders.deployment(), trace.trace());
             play = new Play(
-                    extras, trace, contenders.conditions(trace, cold, warm).withBackend(backend), all, progress);
+                    extras,
+                    trace,
+                    contenders
+                            .conditions(trace, cold, warm)
+                            .withBackend(backend)
+                            .withHeap(held),
+                    all,
+                    progress);
             report = play.report(traces, number);
         }
         OutcomeTable.lines(report).forEach(streams().out()::println);
@@ -279,6 +299,20 @@ final class SimulateCommand extends Subcommand {
             Page.write(html, report, play.load(), play.timelines());
         }
         return ExitCode.OK;
+    }
+
+    private Heap heap(Flags flags) {
+        boolean isValid = heap != null && heap.matches("[0-9]{1,2}(\\.[0-9]+)?\\+[0-9]{1,2}(\\.[0-9]+)?");
+        flags.require(
+                heap == null || isValid,
+                "--heap",
+                "must be two percentages below 100, such as 50+0.5",
+                String.valueOf(heap));
+        if (heap == null || !isValid) {
+            return Heap.UNKNOWN;
+        }
+        String[] percents = heap.split("\\+", -1);
+        return new Heap(Double.parseDouble(percents[0]) / 100, Double.parseDouble(percents[1]) / 100);
     }
 
     private Backend backend(Flags flags) {

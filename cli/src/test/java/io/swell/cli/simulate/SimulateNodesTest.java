@@ -83,6 +83,18 @@ class SimulateNodesTest {
     }
 
     @Test
+    void requestsThatFillTheHeapNeedMoreReplicasWithAuto() throws IOException {
+        String steady = "web=" + load("web", 60, 5, 240, 40);
+        String flags =
+                "--node-start 10s --warm-replicas 1 --baseline none --cpu 1ms --set max-ongoing-requests=auto --set policy=adaptive --set slo.wait=500ms";
+        String peak = "/deployments/web/peakReplicas";
+
+        assertThat(played(flags + " --heap 70+2", steady).at(peak).asInt())
+                .isGreaterThan(played(flags + " --heap 70+0", steady).at(peak).asInt());
+        assertThat(simulate(flags + " --heap 120", steady).toString()).contains("--heap", "two percentages");
+    }
+
+    @Test
     void coldCallsStartNoFurtherReplica() throws IOException {
         String rise = "web=" + load("web", 100, 5, 300, 7);
         String flags = "--node-start 10s --warm-replicas 3 --baseline none --warm-up 30s";

@@ -239,13 +239,13 @@ class SimulateTest {
     }
 
     @Test
-    void aCpuTimeFromTheOptionOrAColumnLetsAutoServeWaitingCodeWithOneReplica() throws IOException {
+    void aCpuTimeFromTheOptionOrAColumnLetsAutoServeWaitingCodeWithFewerReplicas() throws IOException {
         flags = " --policy adaptive --set max-ongoing-requests=auto";
-        assertThat(simulate().get(0).get("peakReplicas").asInt()).isGreaterThan(3);
+        double withoutCpu = simulate().get(0).get("replicaSeconds").asDouble();
 
         flags += " --cpu summarizer=4ms";
         JsonNode byOption = simulate();
-        assertThat(byOption.get(0).get("peakReplicas").asInt()).isOne();
+        assertThat(byOption.get(0).get("replicaSeconds").asDouble()).isLessThan(withoutCpu / 2);
 
         flags = flags.replace(" --cpu summarizer=4ms", "");
         trace = trace.replace("service_s", "service_s,CPU Time (ms)").replace(",1", ",1,4");

@@ -2,6 +2,7 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
+import io.swell.controller.autoscaling.adaptive.PresentNeed;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     private static final double LONGEST_IDLE_SECONDS = 3_600;
 
-    private final WeightedLoad weighted = new WeightedLoad();
+    /** Null unless the slots are measured. */
+    private @Nullable PresentNeed presentNeed;
 
     /** Null outside of a controller. */
     private @Nullable DeploymentSlots replicaSlots;
@@ -46,6 +48,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private byte @Nullable [] restored;
 
     private boolean hasLearned;
+
+    /** Whether it wants more replicas than the sizing, because measured slots have yet to grow. */
+    private boolean awaitsSlots;
 
     @Override
     public void watch(AutoscalingContext context) {
@@ -129,10 +134,24 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 context.liveQueued(),
                 context.running(),
                 context.target() > context.running());
-        Interval interval = replicaSlots == null ? real : weighted.of(real, replicaSlots);
+        Interval interval = replicaSlots == null ? real : WeightedLoad.of(real, replicaSlots);
         isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
-        wanted = its.observe(interval);
+        int sized = its.observe(interval);
+        wanted = Math.max(sized, Math.min(context.config().maxReplicas(), atPresentSlots(real)));
+        awaitsSlots = wanted > sized;
         hasLearned = true;
+    }
+
+    /** The sizing plans for an hour, and so with the slots that a replica can get. But no call must wait for slots that are still untried. */
+    private int atPresentSlots(Interval real) {
+        if (replicaSlots == null
+                || !replicaSlots.config().isMeasured()
+                || replicaSlots.server().summary().isPresent()) {
+            return 0;
+        }
+        presentNeed = presentNeed == null ? new PresentNeed() : presentNeed;
+        return presentNeed.observe(
+                real.withAtMost(replicaSlots.present()), replicaSlots.proven(), replicaSlots.reach());
     }
 
     /** Measured slots are ample, so calls wait for a CPU instead. A policy that did not count them would give up its whole reserve. */
@@ -208,6 +227,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         if (its == null || config == null) {
             return "";
         }
-        return its.sentence(isWeighted) + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
+        return its.sentence(isWeighted)
+                + (awaitsSlots ? "; more replicas until more slots have proved themselves" : "")
+                + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
     }
 }

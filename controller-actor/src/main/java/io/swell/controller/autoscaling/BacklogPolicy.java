@@ -1,6 +1,5 @@
 package io.swell.controller.autoscaling;
 
-import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.input.DurationText;
 import java.math.BigDecimal;
@@ -26,7 +25,6 @@ final class BacklogPolicy implements WatchingPolicy {
     private static final long INTERVAL_MICROS = 1_000_000;
 
     private @Nullable JobRates rates;
-    private @Nullable DeploymentSlots replicaSlots;
     private Duration drainWithin = USUAL_DRAIN_TIME;
     private double waiting;
     private double running;
@@ -36,18 +34,12 @@ final class BacklogPolicy implements WatchingPolicy {
     private double busySlots;
     private long dueMicros = Long.MAX_VALUE;
 
-    void weighBy(DeploymentSlots known) {
-        replicaSlots = known;
-    }
-
     @Override
     public void watch(AutoscalingContext context) {
         if (rates == null) {
             rates = new JobRates(context);
         }
-        // Slots that auto has yet to add run no jobs. Counted as busy, they would make each job seem longer.
-        int slotsEach = replicaSlots != null && replicaSlots.clearsQueue() ? replicaSlots.present() : context.slots();
-        slots = (double) context.running() * slotsEach;
+        slots = (double) context.running() * context.slots();
         rates.watch(context, slots);
         BacklogConfig config = context.config().backlog();
         drainWithin = config.drainWithin().orElse(USUAL_DRAIN_TIME);

@@ -103,12 +103,10 @@ public final class PolicyInUse {
         }
     }
 
-    /** Lets the policy {@code adaptive} count CPU use and measured slots, and {@code backlog} the latter. */
+    /** Lets the policy {@code adaptive} count CPU use and measured slots. */
     public void weighBy(DeploymentSlots slots) {
         if (policy instanceof AdaptivePolicy adaptive) {
             adaptive.weighBy(slots);
-        } else if (policy instanceof BacklogPolicy backlog) {
-            backlog.weighBy(slots);
         }
     }
 

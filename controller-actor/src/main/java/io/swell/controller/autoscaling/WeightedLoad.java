@@ -11,24 +11,17 @@ import java.util.Optional;
  */
 final class WeightedLoad {
 
-    private double ongoing;
+    private WeightedLoad() {}
 
-    /** The part of the queue that the policy has been told of. */
-    private double shown;
-
-    /** Of the ongoing requests per second, since the present queue began. */
-    private double fastestGrowth;
-
-    Interval of(Interval real, DeploymentSlots slots) {
+    static Interval of(Interval real, DeploymentSlots slots) {
         int unit = slots.config().first();
         Optional<ServerNodes.Summary> server = slots.server().summary();
         if (server.isPresent()) {
             return ofServer(real, server.get(), unit * slots.busyNodes(server.get()), unit);
         }
         double weight = (double) unit / slots.reach();
-        Interval load = slots.config().isMeasured() ? leftForReplicas(real, slots) : real;
-        double byCpu =
-                real.running() == 0 ? 0 : unit * slots.busyByCpu(real.running()) * load.running() / real.running();
+        Interval load = slots.config().isMeasured() ? real.withAtMost(slots.present()) : real;
+        double byCpu = unit * slots.busyByCpu(real.running());
         return with(
                 real,
                 weight * load.waiting(),
@@ -44,25 +37,6 @@ final class WeightedLoad {
         double weight = capacity > 0 ? unit / capacity : 1;
         double ofQueue = weight * nodes.curable();
         return with(real, ofQueue * real.waiting(), running, ofQueue * real.waitingNow(), weight);
-    }
-
-    /** Takes out what changes of the slots cause or cure. */
-    private Interval leftForReplicas(Interval real, DeploymentSlots slots) {
-        double growth = (real.waiting() + real.running() - ongoing) / real.seconds();
-        ongoing = real.waiting() + real.running();
-        double running =
-                Math.min(real.running(), (double) slots.reach() * real.replicas()); // more have begun before a cut
-        double waiting = ongoing - running;
-        fastestGrowth = waiting == 0 ? 0 : Math.max(fastestGrowth, growth);
-        if (slots.clearsQueue() && real.replicas() > 0) {
-            shown = Math.min(shown, waiting);
-            double backlog = waiting > 0 && real.ended() > real.arrivals() ? 1 - real.arrivals() / real.ended() : 0;
-            return with(real, shown, running * (1 - backlog), shown, 1);
-        }
-        // The policy takes the growth of a queue for demand, so one that slots did not clear must not appear in an
-        // instant.
-        shown = Math.min(waiting, shown + fastestGrowth * real.seconds());
-        return with(real, shown, running, real.waitingNow(), 1);
     }
 
     private static Interval with(Interval real, double waiting, double running, double waitingNow, double weight) {

@@ -130,7 +130,7 @@ public final class BottleneckWatch {
         windows.interrupt();
     }
 
-    /** A {@link SlotTrial} changes the concurrency. What it shows holds for one replica, and says nothing about more of them. */
+    /** A trial of other slots changes the concurrency. What it shows holds for one replica, and says nothing about more of them. */
     public void standBack() {
         windows.interrupt();
         windows.keepNewest();

@@ -100,7 +100,7 @@ public final class DeploymentScaler {
             bottleneck.interrupt();
         } else {
             bottleneck.watch(
-                    totals, slots.isOnTrial() || slots.clearsQueue() ? null : experimentTerms(running, nowMicros));
+                    totals, slots.isOnTrial() || slots.areGrowing() ? null : experimentTerms(running, nowMicros));
         }
     }
 
@@ -185,7 +185,7 @@ public final class DeploymentScaler {
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
-        return new Decider(now.withSlots(slots.reach()), policy, seen, load, memory).within(queue, sinceChange);
+        return new Decider(now.withSlots(slots.proven()), policy, seen, load, memory).within(queue, sinceChange);
     }
 
     /** The limits of its queue or scale target. */
@@ -413,12 +413,13 @@ public final class DeploymentScaler {
         return target;
     }
 
-    /** The replicas that it needs room for. */
+    /** The replicas that it needs room for. Slots grow sooner than a node starts, so none is launched for a queue that they may clear. */
     public ReplicaNeed need() {
-        return latest == null || latest.target() != target
+        ReplicaNeed need = latest == null || latest.target() != target
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
+        return slots.areGrowing() ? need.atMost(Math.max(1, slots.replicas())) : need;
     }
 
     /**

@@ -26,6 +26,11 @@ public record ReplicaNeed(int replicas, int least) {
         return new ReplicaNeed(replicas, replicas);
     }
 
+    /** Limits the part that depends on load. */
+    ReplicaNeed atMost(int most) {
+        return new ReplicaNeed(Math.max(least, Math.min(replicas, most)), least);
+    }
+
     /** @param hasBudget whether a budget may refuse what is wanted beyond the target */
     static ReplicaNeed of(Decision latest, int target, ReplicaBounds bounds, boolean hasBudget) {
         Decision.Basis basis = latest.basis();

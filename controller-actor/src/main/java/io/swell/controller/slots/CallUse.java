@@ -12,18 +12,59 @@ import java.util.Map;
  * @param cpu processors
  * @param calls that ran, on average
  * @param waitingForCpu of those
- * @param heapFill of the fullest host, from 0 to 1
+ * @param heap of the fullest host
  * @param measuredSlots most that a host gives a replica with {@code max-ongoing-requests = auto}; 0 for none
  * @param crowding share of the calls that wait for a CPU, on the hosts where calls do: a full node must not hide behind an idle one
+ * @param poolSlots the calls of a replica that a full connection pool lets run; 0 unless calls wait for one
  */
 public record CallUse(
-        double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots, double crowding) {
+        double cpu,
+        double calls,
+        double waitingForCpu,
+        CallHeap.Reading heap,
+        int measuredSlots,
+        double crowding,
+        int poolSlots) {
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
-    /** Of one host. */
+    /** A pool limits the calls if this share of them waits for it, and at least one. */
+    private static final double CROWDED_POOL = 0.1;
+
+    /** Of one host with one replica, whose calls wait for no pool. */
     public CallUse(double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots) {
-        this(cpu, calls, waitingForCpu, heapFill, measuredSlots, calls > 0 ? Math.min(1, waitingForCpu / calls) : 0);
+        this(
+                cpu,
+                calls,
+                waitingForCpu,
+                new CallHeap.Reading(heapFill, calls, 1),
+                measuredSlots,
+                crowding(waitingForCpu, calls),
+                0);
+    }
+
+    /** For replicas that each have a heap of their own. */
+    public CallUse withHeapOfReplica(double fill, double itsCalls) {
+        return new CallUse(
+                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, crowding, poolSlots);
+    }
+
+    private static CallUse of(HostUse host, HostUse.Share share) {
+        boolean isPoolFull = share.waitingForPool() >= Math.max(1, CROWDED_POOL * share.calls());
+        return new CallUse(
+                share.cpu(),
+                share.calls(),
+                share.waitingForCpu(),
+                new CallHeap.Reading(host.collectedHeap(), share.calls(), share.replicas()),
+                share.measuredSlots(),
+                crowding(share.waitingForCpu(), share.calls()),
+                isPoolFull
+                        ? (int) Math.max(1, Math.ceil((share.calls() - share.waitingForPool()) / share.replicas()))
+                        : 0);
+    }
+
+    private static double crowding(double waitingForCpu, double calls) {
+        return calls > 0 ? Math.min(1, waitingForCpu / calls) : 0;
     }
 
     /** By deployment; those that use next to nothing are missing. */
@@ -31,15 +72,7 @@ public record CallUse(
         Map<DeploymentId, CallUse> uses = new HashMap<>();
         for (HostUse host : hosts) {
             for (HostUse.Share share : host.deployments()) {
-                uses.merge(
-                        share.deployment(),
-                        new CallUse(
-                                share.cpu(),
-                                share.calls(),
-                                share.waitingForCpu(),
-                                host.heapFill(),
-                                share.measuredSlots()),
-                        CallUse::plus);
+                uses.merge(share.deployment(), of(host, share), CallUse::plus);
             }
         }
         return uses;
@@ -57,8 +90,9 @@ public record CallUse(
                 cpu + other.cpu,
                 calls + other.calls,
                 waiting,
-                Math.max(heapFill, other.heapFill),
+                heap.fill() >= other.heap.fill() ? heap : other.heap,
                 Math.max(measuredSlots, other.measuredSlots),
-                waiting > 0 ? (crowding * waitingForCpu + other.crowding * other.waitingForCpu) / waiting : 0);
+                waiting > 0 ? (crowding * waitingForCpu + other.crowding * other.waitingForCpu) / waiting : 0,
+                Math.max(poolSlots, other.poolSlots));
     }
 }

@@ -23,11 +23,15 @@ public final class DeploymentSlots {
     /** Within this time, hosts report their use, and callers use new slots. */
     private static final double REPORT_SECONDS = 5;
 
+    /** Slots grow only when calls end, which may take longer than a node needs to start. */
+    private static final double LONGEST_GROWTH_SECONDS = 60;
+
     /** Begins a saved state: "slo" and the number of its format. */
     private static final int FORMAT = 0x736c6f01;
 
     private final SlotConfig config;
     private final CallProfile profile = new CallProfile();
+    private final CallHeap heap = new CallHeap();
 
     /** Null for a fixed number. */
     private final @Nullable MeasuredSlots measured;
@@ -39,10 +43,11 @@ public final class DeploymentSlots {
     private @Nullable Totals last;
     private double unmeasuredSeconds;
 
-    /** For how long calls have waited beside free slots, as for their key or for a host that protects its CPU. */
-    private double passedOverSeconds;
+    /** For how long calls have been queued without a rise of the slots. */
+    private double stuckSeconds;
 
-    private boolean clearsQueue;
+    private boolean hasQueue;
+    private int replicas;
     private double coldShare;
 
     public DeploymentSlots(SlotConfig config) {
@@ -101,14 +106,16 @@ public final class DeploymentSlots {
     /**
      * Takes in the totals before a decision.
      *
-     * @param mayChange false while the concurrency is limited or tested in another way
+     * @param mayTry false while the concurrency is limited or tested in another way
      */
-    public void watch(Totals now, boolean mayChange) {
+    public void watch(Totals now, boolean mayTry) {
         if (server.summary().isPresent() || (measured == null && use.calls() == 0)) {
-            clearsQueue = false;
+            hasQueue = false;
             last = null; // nothing to learn, as for most deployments of a large cluster
             return;
         }
+        hasQueue = now.queued() > 0;
+        replicas = now.replicas();
         Totals before = last;
         if (before == null
                 || (before.working() == 0
@@ -122,19 +129,10 @@ public final class DeploymentSlots {
             if (coldShare == 0 || !profile.isMeasured()) {
                 profile.add(window, use);
             }
-            passedOverSeconds = window.hasQueue() && !isFull(now) ? passedOverSeconds + window.seconds() : 0;
             if (measured != null && now.replicas() > 0) {
-                measure(measured, evenedOut(window, before, now), now, mayChange);
-                // The slots are at work on the queue as long as that would be gone within half a minute.
-                clearsQueue &=
-                        before.queued() > 0 && (before.queued() - now.queued()) * 30 > now.queued() * window.seconds();
+                measure(measured, evenedOut(window, before, now), before, now, mayTry);
             }
         }
-        clearsQueue |= measured != null
-                && mayChange
-                && canMeasure()
-                && passedOverSeconds < REPORT_SECONDS
-                && measured.isUnsettled();
     }
 
     /**
@@ -159,15 +157,21 @@ public final class DeploymentSlots {
         return now.queued() > 0 && now.working() >= 0.8 * present() * now.replicas();
     }
 
-    private void measure(MeasuredSlots slots, Window window, Totals now, boolean mayChange) {
+    private void measure(MeasuredSlots slots, Window window, Totals before, Totals now, boolean mayTry) {
+        int earlier = slots.present();
+        stuckSeconds = now.queued() > 0 ? stuckSeconds + window.seconds() : 0;
         if (!profile.isMeasured()) {
             unmeasuredSeconds += window.isSaturated() ? window.seconds() : 0;
-        } else if (mayChange) {
-            if (profile.isMature() || use.cpu() > config.cpu() / 4) {
-                slots.fitCpu(fitting());
-            }
-            slots.watch(window, now.replicas(), use.heapFill(), coldShare > 0);
+            return;
         }
+        heap.observe(use.heap(), window.seconds());
+        slots.fit(profile.isMature() || use.cpu() > config.cpu() / 4 ? fitting() : Integer.MAX_VALUE, heap.slots());
+        if (use.poolSlots() > 0 && window.answers() > 0) {
+            slots.fitPool(use.poolSlots());
+        }
+        double drainSeconds = window.seconds() * now.queued() / Math.max(0, before.queued() - now.queued());
+        slots.watch(window, now.replicas(), mayTry ? drainSeconds : 0, mayTry && coldShare == 0);
+        stuckSeconds = slots.present() > earlier ? 0 : stuckSeconds;
     }
 
     private boolean canMeasure() {
@@ -176,8 +180,8 @@ public final class DeploymentSlots {
 
     /** The totals lack the load of a process that does not report. */
     public void interrupt() {
+        hasQueue = false;
         last = null;
-        clearsQueue = false;
     }
 
     /** When to watch again though no report comes. */
@@ -195,9 +199,19 @@ public final class DeploymentSlots {
         return measured == null ? config.most() : measured.present();
     }
 
-    /** The calls that a replica would take if they came. Replicas and nodes are planned with this number. */
+    /** The same without slots that are on trial. The present load gets its replicas by this number. */
+    public int proven() {
+        return isOnTrial() && measured != null ? measured.proven() : present();
+    }
+
+    /** The calls that a replica would take if they came. The reserve for later load is planned with this number. */
     public int reach() {
         return measured != null && canMeasure() && server.summary().isEmpty() ? measured.reach() : present();
+    }
+
+    /** The same at the present {@link #limit}, which may be a passing one. */
+    public int most() {
+        return measured != null && canMeasure() && server.summary().isEmpty() ? measured.most() : present();
     }
 
     /** The slots that suit the CPU use of its calls, without any bound. */
@@ -213,9 +227,18 @@ public final class DeploymentSlots {
         return measured != null && measured.isOnTrial();
     }
 
-    /** Whether more slots may clear the queue, or are clearing it. It is then no reason for more replicas. */
-    public boolean clearsQueue() {
-        return clearsQueue;
+    /** Whether calls wait for slots that may be added within seconds. */
+    public boolean areGrowing() {
+        return measured != null
+                && (hasQueue || measured.isOnTrial())
+                && stuckSeconds < Math.min(LONGEST_GROWTH_SECONDS, REPORT_SECONDS + 3 * measured.usualSeconds())
+                && canMeasure()
+                && present() < most();
+    }
+
+    /** That ran when it last looked. */
+    public int replicas() {
+        return replicas;
     }
 
     /** The replicas that so many running calls fill: their slots or their CPU, whichever is fuller. */

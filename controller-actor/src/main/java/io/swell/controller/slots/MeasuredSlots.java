@@ -1,107 +1,127 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.bottleneck.SlotTrial;
 import io.swell.controller.bottleneck.Window;
+import io.swell.controller.slots.SlotTrial.Verdict;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the slots of a deployment's replicas for {@code max-ongoing-requests = auto}.
+ * Chooses the slots of a deployment's replicas for {@code max-ongoing-requests = auto}. They begin at 5, and follow five principles:
  *
- * <pre>
- * reach   the least of: max-auto-requests, the slots that fill the CPU, the ceiling
- * slots   begin at 5, and grow to four times the concurrency of a replica, within the reach
- * trial   of more slots when they are full; of fewer when calls have long taken twice their usual time
- * ceiling throughput × usual time and a margin, once a trial has shown that calls wait for each other;
- *         rises while calls keep their speed, and returns to the {@link Knee} when they slow down
- * </pre>
+ * <ol>
+ *   <li><b>Only answers add slots.</b> A replica gets twice the concurrency that its load has needed: throughput × usual time. Slots that
+ *       are full all the same get a {@link SlotTrial}. While calls are overdue, a replica takes 5.
+ *   <li><b>Failures count.</b> If more calls fail than usual, or none ends, the concurrency that last worked becomes a ceiling. Calls that
+ *       fail there too do not fail because of the slots.
+ *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts or a trial show that they wait for each other, the concurrency that
+ *       gives the full throughput becomes a ceiling.
+ *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots change nothing.
+ *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a {@link Ceiling} fades.
+ * </ol>
  */
 final class MeasuredSlots {
 
-    /** The default of {@code max-ongoing-requests}. Contention and a full heap never leave fewer. */
+    /** The default of {@code max-ongoing-requests}. Only the CPU and the user's bound can leave fewer. */
     static final int FIRST = 5;
 
     static final int SAVED_BYTES = 2 * Integer.BYTES + Float.BYTES + 1;
 
-    private static final int NO_CEILING = Integer.MAX_VALUE;
-    private static final double GROWTH = 4;
+    private static final double HEADROOM = 2;
     private static final double MARGIN = 1.25;
-    private static final int LEAST_ANSWERS = 10;
-
-    /** Calls that take so many times their usual time are slow. */
-    private static final double SLOW = 2;
-
-    /** A trial of fewer slots delays calls, and most slowdowns end sooner by themselves. */
-    private static final double PATIENCE_SECONDS = 30;
-
-    /** Until a ceiling is tested. The pause grows fourfold each time that the ceiling is confirmed. */
-    private static final double FIRST_PAUSE_SECONDS = 15;
-
-    private static final double LONGEST_PAUSE_SECONDS = 3_600;
-
-    /** A ceiling rises by the margin once calls have nearly filled it for so long at their usual speed, or after 16 times as long in any case. */
-    private static final double CALM_SECONDS = 300;
-
-    /** Share of the heap that calls may fill. */
-    private static final double HEAP_AIM = 0.7;
+    private static final double RECENT_SECONDS = 20;
+    private static final double WORKED_HALF_LIFE_SECONDS = 600;
 
     private final int bound;
     private final UsualTime usual = new UsualTime();
-    private final Knee knee = new Knee();
-    private int slots;
+    private final FailureAlarm alarm = new FailureAlarm();
+    private final Ceiling byFailures = new Ceiling(0);
+
+    /** Finding it again delays calls, so it fades slowly. */
+    private final Ceiling byContention = new Ceiling(600);
+
     private int byCpu = Integer.MAX_VALUE;
-    private int ceiling = NO_CEILING;
-    private boolean isHeapCeiling;
+    private int byHeap = Integer.MAX_VALUE;
+
+    /** What the answers justify, before any limit. */
+    private int earned = FIRST;
+
+    /** The highest recent concurrency of a replica that served well. */
+    private double worked;
+
+    private double recentConcurrency;
+    private double recentRate;
+    private double silentSeconds;
     private @Nullable SlotTrial trial;
 
     /** Since the slots were last judged. */
     private Window window = Window.EMPTY;
 
-    private double slowSeconds;
-    private double calmSeconds;
-    private double pauseSeconds;
-    private double pausedSeconds;
+    /** Until the calls of the time before a change have ended. */
+    private double settlingSeconds;
 
     MeasuredSlots(int bound) {
         this.bound = bound;
-        this.slots = Math.min(FIRST, bound);
     }
 
     int present() {
-        return trial == null ? slots : trial.slots();
+        return trial == null ? proven() : Math.min(trial.slots(), room());
     }
 
-    /** The most slots that a replica can get, by what is known. */
+    /** The slots outside of trials. */
+    int proven() {
+        return Math.min(areCallsOverdue() ? FIRST : earned, most());
+    }
+
+    /** The most slots that a replica can get, by what is known. A single bad minute is no lasting limit. */
     int reach() {
-        return Math.min(ceiling, Math.min(bound, byCpu));
+        return Math.min(room(), byFailures.isConfirmed() ? ceiling() : byContention.slots());
+    }
+
+    private int room() {
+        return Math.min(bound, Math.min(byCpu, byHeap));
+    }
+
+    private int ceiling() {
+        return Math.min(byFailures.slots(), byContention.slots());
     }
 
     SlotLimit limit() {
-        if (reach() == ceiling) {
-            return isHeapCeiling ? SlotLimit.HEAP : SlotLimit.CONTENTION;
+        if (ceiling() < room()) {
+            return ceiling() == byContention.slots() ? SlotLimit.CONTENTION : SlotLimit.FAILURES;
         }
-        return reach() == bound ? SlotLimit.BOUND : SlotLimit.CPU;
+        return room() == bound ? SlotLimit.BOUND : room() == byCpu ? SlotLimit.CPU : SlotLimit.HEAP;
+    }
+
+    /** The slots at that limit. */
+    int most() {
+        return Math.min(room(), ceiling());
+    }
+
+    double usualSeconds() {
+        return usual.seconds();
     }
 
     boolean isOnTrial() {
         return trial != null;
     }
 
-    boolean hasCeiling() {
-        return ceiling != NO_CEILING;
+    private boolean areCallsOverdue() {
+        return silentSeconds > Math.max(1.5, 3 * usual.seconds());
     }
 
-    /** Whether a queue may be due to slots that are about to change. */
-    boolean isUnsettled() {
-        return slots < reach() / MARGIN || (trial != null && !hasCeiling());
+    /** Sets the slots that fill a replica's processors, and its heap. Small changes are ignored, since each goes to all callers. */
+    void fit(int ofCpu, int ofHeap) {
+        byCpu = ofCpu > MARGIN * byCpu || ofCpu < byCpu / MARGIN || ofCpu >= bound ? ofCpu : byCpu;
+        byHeap = ofHeap > MARGIN * byHeap || ofHeap >= bound ? ofHeap : Math.min(byHeap, ofHeap);
     }
 
-    /** Sets the slots that fill a replica's processors. Small changes are ignored, since each goes to all callers. */
-    void fitCpu(int fitting) {
-        if (fitting > MARGIN * byCpu || fitting < byCpu / MARGIN || fitting >= bound) {
-            byCpu = fitting;
-            slots = Math.min(Math.max(slots, FIRST), reach());
-            trial = present() > byCpu ? null : trial;
+    /** Hosts have seen calls wait for a connection while so many ran. A pool that was still opening its connections must not count. */
+    void fitPool(int running) {
+        int enough = (int) Math.max(running, Math.round(worked / MARGIN));
+        if (Math.max(FIRST, enough) < byContention.slots() / 1.1 && !areCallsOverdue()) {
+            byContention.set(enough);
+            trial = null;
+            settle(usual.seconds());
         }
     }
 
@@ -110,161 +130,167 @@ final class MeasuredSlots {
      *
      * @param latest is saturated if the slots were full and calls waited
      * @param replicas at least 1
+     * @param drainSeconds until the queue is gone at its present pace; infinite if it does not shrink
+     * @param mayTry false while times would mislead a trial
      */
-    void watch(Window latest, int replicas, double heapFill, boolean hasColdCalls) {
-        pausedSeconds += latest.seconds();
-        if (heapFill > HEAP_AIM) {
-            relieveHeap(latest.atOnce() / replicas);
+    void watch(Window latest, int replicas, double drainSeconds, boolean mayTry) {
+        double concurrency = latest.atOnce() / replicas;
+        boolean wereOverdue = areCallsOverdue();
+        // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
+        boolean isOverloaded = latest.isSaturated() && latest.waitedSeconds() > 3 * latest.workedSeconds();
+        boolean mayHang = latest.failures() > 0 ? !isOverloaded || trial != null : concurrency >= FIRST / MARGIN;
+        boolean isSilent = latest.answers() == 0 && (wereOverdue || mayHang);
+        silentSeconds = isSilent ? silentSeconds + latest.seconds() : 0;
+        if (wereOverdue || areCallsOverdue()) {
+            if (!wereOverdue) {
+                retreat();
+            }
+            settle(usual.seconds());
             return;
         }
-        if (trial == null && latest.atOnce() > MARGIN * slots * replicas) {
-            window = Window.EMPTY; // calls of the time before a cut
-        } else if (trial == null) {
-            window = latest.isSaturated() && !window.isSaturated() ? latest : window.plus(latest);
-        } else if (!follow(trial, latest, replicas)) {
-            return;
+        if (latest.answers() > 0) {
+            byFailures.age(latest.seconds(), !latest.isSaturated(), bound);
+            // Only calls that come near it at their usual speed speak against it.
+            boolean seemsNeedless = !latest.isSaturated()
+                    && concurrency > byContention.slots() / 2.0
+                    && latest.work() < MARGIN * usual.seconds();
+            byContention.age(latest.seconds(), seemsNeedless, bound);
         }
-        double growth = Math.min(GROWTH, HEAP_AIM / heapFill);
-        if (growth < MARGIN && latest.isSaturated() && slots < reach()) {
-            setCeiling(slots, true);
-        } else if (window.hasTurnedOver(LEAST_ANSWERS)) {
-            judge(replicas, growth, hasColdCalls);
-            window = Window.EMPTY;
-        } else if (latest.isSaturated() && hasLongCalls(replicas)) {
-            slots = (int) Math.min(reach(), Math.min(2, growth) * slots);
+        boolean isSettled = settlingSeconds <= 0 && concurrency <= MARGIN * present();
+        settlingSeconds -= latest.seconds();
+        isOverloaded |= latest.isSaturated() && latest.rate() * usual.seconds() > latest.atOnce() / MARGIN;
+        boolean mayRetreat = present() > lastWorked();
+        if ((isSettled || mayRetreat) && !isOverloaded && alarm.rings(latest)) {
+            if (mayRetreat) {
+                retreat();
+                byFailures.postponeTest(); // one slot beyond a quota can fail a whole queue in an instant
+            } else if (latest.answers() > latest.failures()) {
+                alarm.accept();
+                byFailures.remove();
+                if (latest.work() > MARGIN * MARGIN * usual.seconds()) { // as in a pool that replicas share
+                    byContention.set(Math.min(lastWorked(), byContention.slots()));
+                }
+            }
+        } else if (isSettled) {
+            window = trial == null && latest.isSaturated() && !window.isSaturated() ? latest : window.plus(latest);
+            if (window.hasTurnedOver(window.seconds() >= 5 && (window.isSaturated() || trial != null) ? FIRST : 25)) {
+                judge(replicas, drainSeconds, mayTry);
+                window = Window.EMPTY;
+            }
         }
     }
 
-    /** A trial of such calls would take minutes. Calls behind a lock differ: they end one after the other from the start. */
-    private boolean hasLongCalls(int replicas) {
-        return window.seconds() >= 1.5 && window.answers() + window.failures() < 0.1 * slots * replicas;
+    private int lastWorked() {
+        return trial != null && trial.isRaise()
+                ? Math.min(earned, most())
+                : (int) Math.max(FIRST, Math.ceil(Math.max(worked, recentConcurrency)));
     }
 
-    private void relieveHeap(double concurrency) {
+    private void retreat() {
+        byFailures.set(Math.min(lastWorked(), ceiling()));
         trial = null;
-        window = Window.EMPTY;
-        if (concurrency <= slots && (!isHeapCeiling || pausedSeconds >= FIRST_PAUSE_SECONDS)) {
-            setCeiling(concurrency / 2, true);
-        }
+        settle(usual.seconds());
     }
 
-    private void judge(int replicas, double growth, boolean hasColdCalls) {
+    private void settle(double callSeconds) {
+        window = Window.EMPTY;
+        settlingSeconds = Double.isFinite(callSeconds) ? Math.max(0.5, callSeconds) : 0.5;
+    }
+
+    private void judge(int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = window.atOnce() / replicas;
         double slowdown = usual.observe(window);
-        knee.observe(window, replicas, usual.seconds());
-        if (!hasColdCalls && isBeyondKnee(concurrency, slowdown)) {
-            moveCeiling(knee.slots());
+        double served = concurrency / Math.max(1, slowdown);
+        // A full pool keeps up its throughput, unlike a dependency that has become slower.
+        boolean hasThroughputFallen = window.rate() < recentRate / MARGIN
+                || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
+        double weight = -Math.expm1(-window.seconds() / RECENT_SECONDS);
+        recentRate += weight * (window.rate() - recentRate);
+        recentConcurrency += window.isSaturated() ? 0 : weight * (concurrency - recentConcurrency);
+        worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
+        boolean mayCut = trial == null || !trial.isRaise();
+        if (trial != null && !conclude(trial, replicas)) {
             return;
         }
-        boolean isSlow = slowdown > SLOW && !hasColdCalls;
-        boolean isFull = window.isSaturated();
-        slowSeconds = Math.max(0, isSlow ? slowSeconds + window.seconds() : slowSeconds - window.seconds());
-        boolean staysSlow = slowSeconds >= Math.max(PATIENCE_SECONDS, 20 * usual.seconds());
-        int more =
-                (int) Math.min(Math.min(bound, byCpu), slots * Math.min(growth, isSlow || hasCeiling() ? 2 : GROWTH));
-        boolean mayRaise = isFull && more > slots && growth >= MARGIN && pausedSeconds >= pauseSeconds;
-        boolean mayCut =
-                isSlow && concurrency > MARGIN * FIRST && (staysSlow || (isFull && slowSeconds >= 5 * usual.seconds()));
-        if (mayRaise && !(mayCut && (staysSlow || hasCeiling()))) {
-            trial = new SlotTrial(window, slots, more, replicas);
-        } else if (mayCut) {
-            trial = new SlotTrial(window, slots, (int) (concurrency / 2), replicas);
-            slowSeconds = 0;
-        } else if (!isSlow) {
-            if (!isFull) { // with full slots, contention would become the usual time, step by step
-                relaxCeiling(slowdown < MARGIN && concurrency > ceiling / MARGIN);
-            }
-            int ample = (int) Math.min(reach(), growth * concurrency);
-            slots = ample > MARGIN * slots || ample == reach() ? ample : slots;
+        if (!window.isSaturated()) {
+            // A backlog is served faster than calls arrive, but it is no load.
+            double needed = served * Math.min(1, (double) window.arrivals() / (double) window.answers());
+            int ample = (int) Math.min(most(), HEADROOM * needed);
+            earned = ample > 1.1 * earned || ample == most() ? Math.max(earned, ample) : earned;
+            return;
+        }
+        if (drainSeconds > 5) {
+            chooseTrial(replicas, slowdown, mayCut && !hasThroughputFallen, drainSeconds > 30, mayTry);
         }
     }
 
-    /**
-     * Whether contention that a trial has proved is back. A new trial would hardly end, since the policy adds replicas within seconds. It
-     * would later remove them again, as long as the ceiling promises more than a replica can serve.
-     */
-    private boolean isBeyondKnee(double concurrency, double slowdown) {
-        boolean isSlower = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
-        boolean hasFullThroughput = concurrency / slowdown > knee.calls() / MARGIN; // unlike with a slower dependency
-        return limit() == SlotLimit.CONTENTION
-                && isSlower
-                && hasFullThroughput
-                && Math.min(ceiling, concurrency) > Math.max(FIRST, knee.slots());
-    }
-
-    private void relaxCeiling(boolean seemsNeedless) {
-        calmSeconds += seemsNeedless ? window.seconds() : window.seconds() / 16;
-        if (hasCeiling() && calmSeconds >= CALM_SECONDS) {
-            calmSeconds = 0;
-            ceiling = (int) Math.ceil(MARGIN * ceiling);
-            if (ceiling >= bound) {
-                removeCeiling();
-            }
+    /** The slots are full, and the queue does not go away by itself. */
+    private void chooseTrial(int replicas, double slowdown, boolean mayCut, boolean mayTestCeiling, boolean mayTry) {
+        double concurrency = window.atOnce() / replicas;
+        boolean hasCeiling = ceiling() != Ceiling.NONE;
+        boolean isSlow = slowdown > (hasCeiling ? 1.1 : MARGIN) * Math.exp(1 / Math.sqrt((double) window.answers()));
+        boolean isFailing = isSlow && window.failures() > window.answers() / 10;
+        boolean isTestDue = mayTestCeiling && !isFailing && byFailures.mayBeTested() && byContention.mayBeTested();
+        int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / slowdown, 0.5)));
+        int more = (int)
+                Math.min(isTestDue ? room() : most(), present() * (isSlow || hasCeiling ? HEADROOM : 2 * HEADROOM));
+        if (isSlow && !mayTry) {
+            return;
+        }
+        if (isSlow && mayCut && fewer < concurrency / 1.15) {
+            begin(fewer, replicas);
+        } else if (more > present()) {
+            begin(more, replicas);
         }
     }
 
-    /** Returns whether the trial has ended with a window that can be judged. */
-    private boolean follow(SlotTrial running, Window latest, int replicas) {
-        SlotTrial.Verdict verdict = running.watch(latest, replicas);
-        if (verdict == SlotTrial.Verdict.RUNS) {
-            return false;
-        }
+    private void begin(int slots, int replicas) {
+        trial = new SlotTrial(window, replicas, slots);
+        settle(window.work());
+    }
+
+    /** Returns whether the window also describes the slots that follow. */
+    private boolean conclude(SlotTrial ended, int replicas) {
+        Verdict verdict = ended.verdict(window, replicas);
         trial = null;
-        pausedSeconds = 0;
-        if (verdict == SlotTrial.Verdict.CONTENDED) {
-            setCeiling(running.enough(usual.seconds(), MARGIN), false);
-            return false;
-        }
-        if (verdict == SlotTrial.Verdict.INDEPENDENT) {
-            usual.restartAt(running.latest().work());
-            slowSeconds = 0;
-            if (running.isRaise()) {
-                removeCeiling();
+        if (verdict == Verdict.CONTENDED) {
+            byContention.set((int) Math.round(ended.enough(window, replicas, usual.seconds())));
+            earned = Math.max(earned, Math.min(ended.slots(), byContention.slots()));
+        } else if (verdict == Verdict.INDEPENDENT) {
+            usual.restartAt(ended.quickerSeconds(window));
+            if (ended.slots() > ceiling()) {
+                byFailures.remove();
+                byContention.remove();
             }
         }
-        if (running.isRaise() && hasCeiling()) {
-            setCeiling(Math.max(ceiling, running.enough(usual.seconds(), MARGIN)), isHeapCeiling);
+        if (ended.isRaise() && ended.slots() <= ceiling() && window.work() < MARGIN * MARGIN * usual.seconds()) {
+            earned = Math.max(earned, ended.slots());
         }
-        if (!running.isRaise() || hasCeiling()) {
-            return false;
+        if (present() != ended.slots()) {
+            settle(window.work());
         }
-        slots = running.slots();
-        window = running.latest();
-        return true;
-    }
-
-    private void setCeiling(double enough, boolean isForHeap) {
-        moveCeiling(enough);
-        isHeapCeiling = isForHeap;
-        pauseSeconds = Math.max(FIRST_PAUSE_SECONDS, Math.min(LONGEST_PAUSE_SECONDS, 4 * pauseSeconds));
-        pausedSeconds = 0;
-    }
-
-    private void moveCeiling(double enough) {
-        ceiling = (int) Math.max(FIRST, Math.ceil(enough));
-        calmSeconds = 0;
-        slots = reach();
-    }
-
-    private void removeCeiling() {
-        ceiling = NO_CEILING;
-        pauseSeconds = 0;
+        return verdict != Verdict.CONTENDED && (present() == ended.slots() || !window.isSaturated());
     }
 
     /** Continues from the slots that the replicas have already. */
     void adopt(int found) {
-        slots = Math.min(reach(), Math.max(slots, found));
+        earned = Math.max(earned, Math.min(bound, found));
+        worked = Math.max(worked, earned / HEADROOM);
     }
 
+    /** The last byte names the cause of the ceiling. Version 0.5 has 1 for the heap, whose limit is now measured anew. */
     void save(ByteBuffer out) {
-        out.putInt(slots).putInt(ceiling).putFloat((float) usual.seconds()).put((byte) (isHeapCeiling ? 1 : 0));
+        out.putInt(Math.min(earned, most())).putInt(ceiling()).putFloat((float) usual.seconds());
+        out.put((byte) (limit() == SlotLimit.FAILURES ? 2 : 0));
     }
 
     void restore(ByteBuffer in) {
-        slots = Math.max(1, Math.min(bound, in.getInt()));
-        ceiling = Math.max(FIRST, in.getInt());
+        adopt(in.getInt());
+        int ceiling = in.getInt();
         usual.restartAt(in.getFloat());
-        isHeapCeiling = in.get() != 0;
-        pauseSeconds = hasCeiling() ? FIRST_PAUSE_SECONDS : 0;
+        byte cause = in.get();
+        if (ceiling != Ceiling.NONE && cause != 1) {
+            (cause == 0 ? byContention : byFailures).set(ceiling);
+        }
     }
 }

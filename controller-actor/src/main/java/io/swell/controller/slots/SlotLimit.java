@@ -14,5 +14,9 @@ public enum SlotLimit {
     /** More calls only wait for each other. */
     CONTENTION,
 
+    /** With more calls, they failed or stopped ending. */
+    FAILURES,
+
+    /** What the calls hold would fill the heap. */
     HEAP
 }

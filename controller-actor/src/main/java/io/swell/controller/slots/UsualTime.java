@@ -3,7 +3,7 @@ package io.swell.controller.slots;
 import io.swell.controller.bottleneck.Window;
 
 /**
- * Estimates how long a call takes while it waits for no other: the lowest mean of recent calls. It rises only slowly, so that contention
+ * Estimates how long a call takes while it waits for no other: the lowest mean of recent calls. It rises only slowly and beside free slots, so that contention
  * that grows with the day's load does not become usual.
  */
 final class UsualTime {
@@ -25,7 +25,7 @@ final class UsualTime {
         worked = kept * worked + window.workedSeconds();
         answers = kept * answers + (double) window.answers();
         double mean = worked / answers * (1 + 1 / Math.sqrt(answers)); // few answers may be fast by chance
-        seconds = Math.min(mean, seconds * Math.pow(2, window.seconds() / DOUBLING_SECONDS));
+        seconds = Math.min(mean, seconds * Math.pow(2, window.isSaturated() ? 0 : window.seconds() / DOUBLING_SECONDS));
         return window.work() / seconds;
     }
 

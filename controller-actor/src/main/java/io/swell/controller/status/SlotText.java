@@ -40,14 +40,15 @@ final class SlotText {
         if (!calls.hasTimes()) {
             return "";
         }
-        String takes = "a replica takes " + (slots.present() < slots.reach() ? "up to " : "") + slots.reach();
+        String takes = "a replica takes " + (slots.present() < slots.most() ? "up to " : "") + slots.most();
         return switch (slots.limit()) {
             case FIXED -> times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
             case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
             case CPU -> times() + ", so " + takes;
             case CONTENTION ->
                 "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
-            case HEAP -> "the heap has run short, so " + takes;
+            case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
+            case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
         };
     }
 

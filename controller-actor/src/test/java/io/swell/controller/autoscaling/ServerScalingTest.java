@@ -27,7 +27,6 @@ class ServerScalingTest {
     }
 
     private final DeploymentSlots slots = new DeploymentSlots(new SlotConfig(200, true, 0));
-    private final WeightedLoad weighted = new WeightedLoad();
     private final AdaptiveSizing sizing =
             new AdaptiveSizing(0.5, 0.01, slots.config().first(), 20, 1);
     private long second;
@@ -57,7 +56,7 @@ class ServerScalingTest {
             double running = nodes.stream().mapToDouble(Node::running).sum();
             double queued = nodes.stream().mapToDouble(Node::queued).sum();
             Interval real = new Interval(1, queued, running, 5 * running, 5 * running, 0, queued, replicas, false);
-            replicas = sizing.observe(weighted.of(real, slots));
+            replicas = sizing.observe(WeightedLoad.of(real, slots));
             most = Math.max(most, replicas);
         }
         return most;

@@ -98,7 +98,7 @@ class BacklogPolicyTest {
     }
 
     @Test
-    void addsNoReplicaForABacklogThatGrowingSlotsWillClear() {
+    void countsOnlyTheMeasuredSlotsThatHaveServed() {
         PlayedQueue queue = new PlayedQueue(60, 1);
         queue.scaler.resize(new SlotConfig(200, true, 1));
         queue.scaler.slots().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), true);
@@ -106,7 +106,7 @@ class BacklogPolicyTest {
 
         assertThat(queue.play(1, 3_000).play(30, 0).peak)
                 .as("50 slots are needed")
-                .isOne();
+                .isGreaterThan(5);
     }
 
     @Test

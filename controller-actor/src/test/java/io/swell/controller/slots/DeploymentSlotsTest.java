@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.bottleneck.Totals;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One replica, and 500 callers in a loop whose calls compute for 1 ms and take 200 ms. */
 class DeploymentSlotsTest {
@@ -15,49 +22,126 @@ class DeploymentSlotsTest {
     private DeploymentSlots slots = new DeploymentSlots(AUTO);
     private Totals totals = new Totals(0, 500, 0, 0, 0, 0, 495, 5, 1);
     private int connections = Integer.MAX_VALUE;
+    private int callers = 500;
+    private int quota = Integer.MAX_VALUE;
+    private double failingShare;
+    private double heapOfOthers = 0.1;
     private double heapPerCall;
     private boolean hostsMeasure = true;
 
-    private void run(int seconds) {
+    /** Returns the slots of each second. */
+    private List<Integer> run(int seconds) {
+        List<Integer> each = new ArrayList<>();
         for (int i = 0; i < seconds; i++) {
             int calls = slots.present();
-            int answers = 5 * Math.min(calls, connections);
+            int ended = 5 * Math.min(calls, connections);
+            int answers = (int) Math.round((1 - failingShare) * Math.min(ended, 5.0 * quota));
             totals = new Totals(
                     totals.atMicros() + 1_000_000,
-                    totals.arrivals() + answers,
+                    totals.arrivals() + ended,
                     totals.answers() + answers,
-                    0,
-                    totals.waitedMicros() + (500 - calls) * 1_000_000L,
+                    totals.failures() + ended - answers,
+                    totals.waitedMicros() + (callers - calls) * 1_000_000L,
                     totals.workedMicros() + calls * 1_000_000L,
-                    500 - calls,
+                    callers - calls,
                     calls,
                     1);
-            slots.setUse(
-                    hostsMeasure ? new CallUse(answers / 1e3, calls, 0, 0.1 + calls * heapPerCall, 0) : CallUse.NONE);
+            double heap = heapOfOthers + calls * heapPerCall;
+            slots.setUse(hostsMeasure ? new CallUse(ended / 1e3, calls, 0, heap, 0) : CallUse.NONE);
             slots.watch(totals, true);
+            each.add(slots.present());
         }
+        return each;
     }
 
     @Test
-    void slotsGrowOnlyAsFarAsTheHeapHasCapacity() {
+    void slotsGrowUntilTheirCallsFillTheHeapAsFarAsPlacementWould() {
         heapPerCall = 0.01;
-        run(100);
 
-        assertThat(slots.present()).isBetween(25, 60);
+        assertThat(run(100)).allMatch(each -> each <= 70);
+        assertThat(slots.present()).isBetween(60, 70);
         assertThat(slots.limit()).isEqualTo(SlotLimit.HEAP);
-        assertThat(slots.clearsQueue()).as("the queue is left to more replicas").isFalse();
+        assertThat(slots.areGrowing()).as("the queue is left to more nodes").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.57, 0.75, 0.95})
+    void aFullHeapDoesNotLimitCallsThatHoldNothing(double ofOthers) {
+        heapOfOthers = ofOthers;
+        assertThat(run(30)).isSorted().endsWith(200);
+
+        heapOfOthers = 0.1;
+        run(10);
+        heapOfOthers = ofOthers;
+        assertThat(run(60)).containsOnly(200);
     }
 
     @Test
-    void aHeapThatRunsShortTakesSlotsBackUntilItHasCapacityAgain() {
+    void aLimitOfTheHeapEndsWithItsCause() {
+        heapPerCall = 0.003;
         run(30);
-        heapPerCall = 0.004;
-        run(2);
-        assertThat(slots.present()).isEqualTo(100);
+        heapOfOthers = 0.65;
+        assertThat(run(30).subList(1, 30)).allMatch(each -> each >= 40 && each <= 50);
 
-        heapPerCall = 0;
-        run(60);
-        assertThat(slots.present()).isEqualTo(200);
+        heapOfOthers = 0.1;
+        assertThat(run(10)).endsWith(200);
+    }
+
+    @Test
+    void aStallGetsFiveSlotsAndItsEndTheEarlierOnes() {
+        run(30);
+        connections = 0;
+        assertThat(run(40).subList(2, 40)).containsOnly(5);
+
+        connections = Integer.MAX_VALUE;
+        assertThat(run(1)).containsOnly(200);
+    }
+
+    @Test
+    void callsThatNeverEndGetNoMoreSlots() {
+        connections = 0;
+
+        assertThat(run(600)).containsOnly(5);
+    }
+
+    @Test
+    void slotsReturnToTheLastNumberThatWorkedIfCallsFail() {
+        callers = 100;
+        quota = 30;
+
+        assertThat(run(600).subList(10, 600)).filteredOn(each -> each > 30).hasSizeLessThan(20);
+        assertThat(slots.limit()).isEqualTo(SlotLimit.FAILURES);
+        assertThat(slots.reach()).as("so replicas are added").isBetween(20, 30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.02, 0.3})
+    void callsThatFailWithAnyNumberOfSlotsLimitNone(double share) {
+        failingShare = share;
+
+        assertThat(run(300).subList(60, 300)).containsOnly(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 14, 4, 10", "2, 22, 8, 7", "4, 18, 8, 5", "1, 14, 0.9, 200", "1, 100, 5, 200"})
+    void callsThatHostsSeeWaitingForAConnectionSetTheLimitThoughSlotsAreFree(
+            int replicas, int calls, double waiting, int limit) {
+        DeploymentId id = new DeploymentId("orders");
+        HostUse.Share share = new HostUse.Share(id, replicas, 0.01, false, 0, calls, 0, 5, waiting);
+        slots.setUse(Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
+                .get(id)));
+        slots.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), true);
+        slots.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), true);
+
+        assertThat(slots.most()).isEqualTo(limit);
+    }
+
+    @Test
+    void slotsOnTrialAreNoCapacity() {
+        run(2);
+
+        assertThat(slots.isOnTrial()).isTrue();
+        assertThat(List.of(slots.present(), slots.proven())).containsExactly(20, 5);
     }
 
     @Test
@@ -116,7 +200,7 @@ class DeploymentSlotsTest {
         run(10);
 
         assertThat(List.of(slots.present(), slots.reach())).containsOnly(5);
-        assertThat(slots.clearsQueue()).isFalse();
+        assertThat(slots.areGrowing()).isFalse();
     }
 
     @Test
@@ -125,7 +209,7 @@ class DeploymentSlotsTest {
         run(60);
 
         assertThat(List.of(slots.present(), slots.reach())).containsOnly(7);
-        assertThat(slots.clearsQueue()).isFalse();
+        assertThat(slots.areGrowing()).isFalse();
     }
 
     @Test

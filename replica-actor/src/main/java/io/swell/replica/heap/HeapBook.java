@@ -106,9 +106,9 @@ public final class HeapBook {
         endedUnmeasured.merge(deployment, 1, Integer::sum);
     }
 
-    /** The share of the heap that further calls cannot count on. What may be old garbage counts up to a half. */
+    /** The share of the heap that was in use after the latest collection. It may include old garbage, but shows what calls hold at once. */
     public double fill() {
-        return (double) Math.max(live, Math.min(latest.getLast(), max / 2)) / max;
+        return (double) latest.getLast() / max;
     }
 
     /** Whether so many bytes matter in this heap. */

@@ -118,8 +118,9 @@ final class HostGauges {
     }
 
     private void checkUse(HostProcessors processors, HostReports reports) {
-        HostUse use =
-                processors.check().withHeapFill(memory.map(HostMemory::fill).orElse(0.0));
+        HostUse use = processors
+                .check()
+                .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0));
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
         if (memory.filter(HostMemory::check).isPresent()) {

@@ -1,6 +1,7 @@
 package io.swell.replica.host;
 
 import io.swell.replica.processors.JvmThreads;
+import io.swell.replica.processors.PoolWaits;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ProcessorGuard;
 import io.swell.replica.processors.ProcessorGuard.Tenant;
@@ -34,6 +35,9 @@ final class HostProcessors {
     /** Deployments that use fewer processors and slots than this are not followed. */
     private static final double NEGLIGIBLE = 0.005;
 
+    /** Reading stacks stops the JVM briefly, and fewer calls cannot crowd a pool much. */
+    private static final double FEWEST_CALLS_FOR_POOL_WAITS = 3;
+
     /** What was measured of one deployment since the last check, as means. */
     private static final class Use {
         ThreadGauge.Reading threads = ThreadGauge.Reading.IDLE;
@@ -60,6 +64,7 @@ final class HostProcessors {
 
     private final Set<DeploymentId> logged = new HashSet<>();
 
+    private Map<DeploymentId, Double> poolWaits = Map.of();
     private long readNanos = System.nanoTime();
     private int turn;
 
@@ -89,7 +94,26 @@ final class HostProcessors {
         HostUse use = guard.observe(whole, replicas.isEmpty() ? List.of() : tenants(replicas, active, whole));
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
-        return use;
+        return withPoolWaits(use);
+    }
+
+    /** Only measured slots need them. */
+    private HostUse withPoolWaits(HostUse use) {
+        Map<DeploymentId, Double> earlier = poolWaits;
+        poolWaits = new HashMap<>();
+        return use.withDeployments(use.deployments().stream()
+                .map(share -> {
+                    if (share.measuredSlots() == 0 || share.calls() < FEWEST_CALLS_FOR_POOL_WAITS) {
+                        return share;
+                    }
+                    List<Thread> threads = new ArrayList<>(dispatchers.threads(share.deployment()));
+                    threads.addAll(services.threads(share.deployment()));
+                    double mean = earlier.getOrDefault(share.deployment(), 0.0);
+                    mean += HostUse.READING_WEIGHT * (PoolWaits.among(threads) - mean);
+                    poolWaits.put(share.deployment(), mean);
+                    return share.withWaitingForPool(Math.round(10 * mean) / 10.0);
+                })
+                .toList());
     }
 
     /** Of the deployments that compute or have calls, or that the guard follows. */

@@ -20,7 +20,7 @@ final class ReportedUse {
     private static final int WITHOUT_A_CHANGE = 60;
     private static final int WITH_MEASURED_SLOTS = 3;
 
-    /** Share of the processors by which the use must change. */
+    /** Share of the processors or of the heap by which the use must change. */
     private static final double NOTABLE = 0.1;
 
     private @Nullable HostUse latest;
@@ -39,7 +39,8 @@ final class ReportedUse {
         }
         boolean hasChanged = Math.abs(use.cpu() - told.cpu()) >= NOTABLE * use.processors();
         if (use.deployments().stream().anyMatch(share -> share.measuredSlots() > 0)
-                && readings >= WITH_MEASURED_SLOTS) {
+                && (readings >= WITH_MEASURED_SLOTS
+                        || Math.abs(use.collectedHeap() - told.collectedHeap()) >= NOTABLE)) {
             return true;
         }
         return readings >= (hasChanged ? AFTER_A_CHANGE : WITHOUT_A_CHANGE);
@@ -56,6 +57,7 @@ final class ReportedUse {
         return before == null
                 || before.measuredSlots() != now.measuredSlots()
                 || Math.abs(now.cpu() - before.cpu()) > NOTABLE * Math.max(0.5, before.cpu())
+                || Math.abs(now.waitingForPool() - before.waitingForPool()) > 1
                 || Math.abs(now.calls() - before.calls()) > Math.max(1, before.calls() / 4);
     }
 

@@ -3,6 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.simulator.Cores;
+import io.swell.simulator.Heap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,14 @@ final class PlayedProcessors {
             double fair = count * Math.max(1, own) / (runnable - own + Math.max(1, own));
             deployment.requests.resize(of(deployment), Math.max(fair, count - (cpu - use.cpu())));
         });
-        return new HostUse(count, cpu, shares.stream().anyMatch(HostUse.Share::starved), 0, 0, shares);
+        double taken = 0;
+        double held = 0;
+        for (Map.Entry<PlayedDeployment, Cores.Use> each : uses.entrySet()) {
+            Heap heap = each.getKey().conditions.heap();
+            taken = Math.max(taken, heap.taken());
+            held += heap.perRequest() * each.getValue().calls();
+        }
+        return new HostUse(
+                count, cpu, shares.stream().anyMatch(HostUse.Share::starved), 0, 0, shares, Math.min(1, taken + held));
     }
 }

@@ -34,7 +34,7 @@ public record SwellPolicy(
                 name,
                 trace,
                 warm,
-                pool -> new SwellScaler(this, trace.startMillis(), conditions.handles(), pool, witness),
+                pool -> new SwellScaler(this, trace.startMillis(), conditions, pool, witness),
                 witness);
     }
 }

@@ -8,6 +8,8 @@ import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.simulator.Conditions;
+import io.swell.simulator.Heap;
 import io.swell.simulator.Scaler;
 import io.swell.simulator.SimulatedPool;
 import io.swell.simulator.Witness;
@@ -24,6 +26,7 @@ final class SwellScaler implements Scaler {
 
     private final DeploymentId id;
     private final SimulatedPool pool;
+    private final Heap heap;
     private final Witness witness;
     private final double sloWait;
     private final LoadMeter meter = new LoadMeter(0);
@@ -37,9 +40,10 @@ final class SwellScaler implements Scaler {
     private boolean hasBottleneck;
 
     /** @param startMillis time of day at second 0, in milliseconds since 1970 */
-    SwellScaler(SwellPolicy policy, long startMillis, int handles, SimulatedPool pool, Witness witness) {
+    SwellScaler(SwellPolicy policy, long startMillis, Conditions conditions, SimulatedPool pool, Witness witness) {
         this.id = policy.deployment().id();
         this.pool = pool;
+        this.heap = conditions.heap();
         this.witness = witness;
         this.sloWait = policy.deployment()
                 .autoscaling()
@@ -47,7 +51,7 @@ final class SwellScaler implements Scaler {
                 .map(Duration::toNanos)
                 .map(nanos -> nanos / 1e9)
                 .orElse(Double.POSITIVE_INFINITY);
-        this.pusher = new SimulatedPusher(id, meter, handles, policy.pusher(), policy.phase());
+        this.pusher = new SimulatedPusher(id, meter, conditions.handles(), policy.pusher(), policy.phase());
         this.ticks = new TickSchedule(policy.controller().controlLoopInterval(), 0);
         this.nextTickMicros = ticks.set(0);
         this.autoscaler = new Autoscaler(policy.controller(), () -> 0);
@@ -73,7 +77,11 @@ final class SwellScaler implements Scaler {
         if (measureAt <= now) {
             measureAt++;
             HostUse.Share share = use.add(pool.takeUse(), id, pool.running(), pool.processors());
-            autoscaler.observeUse(Map.of(id, new CallUse(share.cpu(), share.calls(), share.waitingForCpu(), 0, 0)));
+            double callsEach = share.calls() / Math.max(1, pool.running());
+            autoscaler.observeUse(Map.of(
+                    id,
+                    new CallUse(share.cpu(), share.calls(), share.waitingForCpu(), 0, 0)
+                            .withHeapOfReplica(heap.fill(callsEach), callsEach)));
         }
         if (newsAt <= now) {
             autoscaler.observeRunning(id, pool.running());

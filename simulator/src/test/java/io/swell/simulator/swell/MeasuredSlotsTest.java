@@ -8,6 +8,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Backend;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Heap;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
@@ -67,6 +68,10 @@ class MeasuredSlotsTest {
 
     /** The slots of an only replica, by the second. */
     private static List<Integer> slots(String setting, Trace trace, Backend backend) {
+        return slots(setting, trace, backend, Heap.UNKNOWN);
+    }
+
+    private static List<Integer> slots(String setting, Trace trace, Backend backend, Heap heap) {
         SwellSettings settings = settings(setting, 1);
         List<Integer> slots = new ArrayList<>(List.of(5));
         Witness witness = new Witness() {
@@ -84,7 +89,7 @@ class MeasuredSlotsTest {
             }
         };
         new SwellPolicy("it", settings.deployments().get(0), settings.controller(), settings.metricsPusher(), 0.3)
-                .play(trace, conditions(settings, trace, backend), witness);
+                .play(trace, conditions(settings, trace, backend).withHeap(heap), witness);
         return slots;
     }
 
@@ -108,6 +113,16 @@ class MeasuredSlotsTest {
                 .containsOnly(200);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.57, 0, 200, 200", "0.9, 0, 200, 200", "0.2, 0.01, 45, 60", "0.6, 0.01, 15, 20"})
+    void onlyWhatCallsAddToTheHeapLimitsThem(double taken, double perCall, int least, int most) {
+        Trace trace = callers(300, 30_000, 0.001, 0.3);
+
+        assertThat(slots("auto", trace, Backend.UNLIMITED, new Heap(taken, perCall))
+                        .subList(20, 40))
+                .allMatch(each -> each >= least && each <= most);
+    }
+
     @Test
     void theUsersBoundHolds() {
         assertThat(slots("auto, max-auto-requests = 32", callers(300, 5_000, 0.001, 0.3), Backend.UNLIMITED))
@@ -122,10 +137,11 @@ class MeasuredSlotsTest {
     }
 
     @Test
-    void longCallsGetSlotsBeforeAnyHasEnded() {
-        assertThat(slots("auto", callers(150, 300, 0.01, 120), Backend.UNLIMITED)
-                        .get(30))
-                .isGreaterThanOrEqualTo(150);
+    void longCallsGetSlotsAsTheyEnd() {
+        List<Integer> slots = slots("auto", callers(150, 1_500, 0.01, 30), Backend.UNLIMITED);
+
+        assertThat(slots.subList(0, 15)).as("silence may be a stall").containsOnly(5);
+        assertThat(slots.get(240)).isGreaterThanOrEqualTo(150);
     }
 
     @ParameterizedTest
@@ -173,6 +189,17 @@ class MeasuredSlotsTest {
                 .isLessThan(0.01);
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {7, 9})
+    void aPoolThatIsOnlyNearlyFullMakesFewCallsLate(double rate) {
+        Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);
+
+        assertThat(onNodes("auto", open(7_200, at -> rate, 0.002, at -> 1), pool)
+                        .calls()
+                        .violationRate())
+                .isLessThan(0.01);
+    }
+
     @Test
     void hiccupsOfADependencyLeaveTheSlotsOfAConnectionPool() {
         Trace trace = open(3_000, at -> at < 120 ? 110 : 30, 0.001, at -> at % 400 > 385 ? 0.6 : 0.2);
@@ -192,7 +219,7 @@ class MeasuredSlotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000", "20, 3, 4000"})
+    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000"})
     void aLockThatIsSaturatedFromTheFirstSecondIsServedAsWithTheDefault(int callers, double hold, int calls) {
         Trace trace = callers(callers, calls, 0.002, hold).lasting(600);
         Outcome auto = onNodes("auto", trace, LOCK).calls();

@@ -28,21 +28,28 @@ final class Demand {
     private double ended;
     private double serviceSeconds = 1;
     private double backlog;
+    private double weight = 1;
     private double inService;
 
     /** @param kept share of earlier observations that still counts */
     void observe(Interval interval, double kept) {
         busySeconds = busySeconds * kept + interval.running() / interval.weight() * interval.seconds();
         ended = ended * kept + interval.ended();
-        if (ended > ENOUGH_ENDED) {
+        if (isMeasured()) {
             serviceSeconds = Math.max(SHORTEST_SERVICE_SECONDS, busySeconds / ended);
         }
         double services = interval.seconds() / serviceSeconds;
         double caughtUp = -Math.expm1(-services);
+        backlog *= interval.weight() / weight; // a queue does not grow because its replicas turn out to be smaller
+        weight = interval.weight();
         double growth = interval.waiting() - backlog;
         double withoutSlot = growth < 0 ? growth : GROWTH_COUNTS * growth * caughtUp / services;
         inService = Math.max(0, interval.running() + withoutSlot);
         backlog += growth * caughtUp;
+    }
+
+    boolean isMeasured() {
+        return ended > ENOUGH_ENDED;
     }
 
     double inService() {

@@ -54,6 +54,22 @@ public record Interval(
         this(seconds, waiting, running, arrivals, ended, late, waitingNow, replicas, isStarting, 1);
     }
 
+    /** Counts the requests beyond so many for each replica as waiting. They have begun before a cut, or are an error of the means. */
+    public Interval withAtMost(int slots) {
+        double beyond = Math.max(0, running - (double) slots * replicas);
+        return new Interval(
+                seconds,
+                waiting + beyond,
+                running - beyond,
+                arrivals,
+                ended,
+                late,
+                waitingNow,
+                replicas,
+                isStarting,
+                weight);
+    }
+
     private static double countable(double value) {
         return value > 0 && value < Integer.MAX_VALUE ? value : 0;
     }

@@ -1,6 +1,7 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * @param usedUp whether it has used nearly all, or the threads of its replicas have waited for one
  * @param heapMib in use, garbage included
  * @param deployments those that used most, heaviest first
- * @param heapFill share of the heap that further calls cannot use, from 0 to 1
+ * @param collectedHeap share of the heap that was in use after the latest collection, from 0 to 1; 0 from a host before version 0.6
  */
 public record HostUse(
         double processors,
@@ -21,7 +22,7 @@ public record HostUse(
         int heapMib,
         int maxHeapMib,
         List<Share> deployments,
-        double heapFill) {
+        double collectedHeap) {
 
     /** The weight of each second's reading in the means. */
     public static final double READING_WEIGHT = 0.3;
@@ -35,7 +36,11 @@ public record HostUse(
         this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, 0);
     }
 
-    public HostUse withHeapFill(double share) {
+    public HostUse withDeployments(List<Share> shares) {
+        return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, shares, collectedHeap);
+    }
+
+    public HostUse withCollectedHeap(double share) {
         return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, share);
     }
 
@@ -47,6 +52,7 @@ public record HostUse(
      * @param calls that ran in its replicas, averaged like {@code cpu}
      * @param waitingForCpu of those
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
+     * @param waitingForPool of the calls, those that wait for a connection; 0 with a fixed number, and from a host before version 0.6
      */
     public record Share(
             DeploymentId deployment,
@@ -56,10 +62,29 @@ public record HostUse(
             int slotLimit,
             double calls,
             double waitingForCpu,
-            int measuredSlots) {
+            int measuredSlots,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double waitingForPool) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Share {}
+
+        /** Before waits for a pool are counted. */
+        public Share(
+                DeploymentId deployment,
+                int replicas,
+                double cpu,
+                boolean starved,
+                int slotLimit,
+                double calls,
+                double waitingForCpu,
+                int measuredSlots) {
+            this(deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, 0);
+        }
+
+        public Share withWaitingForPool(double waiting) {
+            return new Share(
+                    deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, waiting);
+        }
 
         /** Without calls. */
         public Share(DeploymentId deployment, int replicas, double cpu, boolean starved, int slotLimit) {
