@@ -48,7 +48,12 @@ record EmptyJobs(TestBroker broker) {
             }
         };
         var application = ListenerNode.builder(broker.application(), work)
-                .run(ListenerBench.arguments(broker, "queue=" + queue, "swell.enabled=" + withSwell));
+                .run(ListenerBench.arguments(
+                        broker,
+                        "queue=" + queue,
+                        "swell.enabled=" + withSwell,
+                        ListenerNode.SCALING + "max-replicas=2", // with only one, Swell leaves the prefetch as it is
+                        ListenerNode.SCALING + "upscale-delay=1h"));
         try (application) {
             TestBroker.await().until(() -> nanos.size() == 3);
         }

@@ -33,7 +33,6 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.event.ConsumerStartedEvent;
 import org.springframework.kafka.event.ConsumerStoppedEvent;
-import org.springframework.kafka.event.ConsumerStoppedEvent.Reason;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
@@ -59,6 +58,9 @@ final class KafkaAdapter implements BrokerAdapter {
     private static final String POLL_INTERVAL = "max.poll.interval.ms";
     private static final Map<String, Object> DEFAULTS =
             ConsumerConfig.configDef().defaultValues();
+
+    /** Reasons for which a consumer stops. The second, of Spring Kafka 4, is that of an error handler. */
+    private static final Set<String> ON_PURPOSE = Set.of("NORMAL", "ABNORMAL");
 
     record Configurer(ScaledListeners listeners, ApplicationContext context) implements KafkaListenerConfigurer {
 
@@ -250,7 +252,8 @@ final class KafkaAdapter implements BrokerAdapter {
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ConsumerStartedEvent) {
                 replica.recovered();
-            } else if (event instanceof ConsumerStoppedEvent stopped && stopped.getReason() != Reason.NORMAL) {
+            } else if (event instanceof ConsumerStoppedEvent stopped
+                    && !ON_PURPOSE.contains(stopped.getReason().name())) {
                 replica.aborted();
             }
             context.publishEvent(event);

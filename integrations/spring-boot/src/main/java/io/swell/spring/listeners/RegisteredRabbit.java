@@ -39,7 +39,7 @@ final class RegisteredRabbit {
         @Override
         public void stop() {
             setNotRunning();
-            containers.stopWithin(Duration.ofMillis(getShutdownTimeout()));
+            containers.stopWithin(Duration.ofMillis(getShutdownTimeout()), !isForceStop());
         }
 
         @Override
@@ -79,7 +79,7 @@ final class RegisteredRabbit {
         @Override
         public void stop() {
             setNotRunning();
-            containers.stopWithin(Duration.ofMillis(getShutdownTimeout()));
+            containers.stopWithin(Duration.ofMillis(getShutdownTimeout()), !isForceStop());
         }
 
         @Override

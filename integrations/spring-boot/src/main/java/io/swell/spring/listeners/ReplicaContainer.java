@@ -66,6 +66,13 @@ final class ReplicaContainer {
         return stopped;
     }
 
+    /** If it is running its prefetched messages before it stops, it returns the rest instead. Only RabbitMQ's containers do so. */
+    void returnHeld() {
+        if (isToStop()) {
+            SpringField.RABBIT_RUNNING.set(springs(), false);
+        }
+    }
+
     boolean isToStop() {
         return isToStop.get();
     }

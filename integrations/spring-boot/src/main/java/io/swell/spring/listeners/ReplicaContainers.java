@@ -26,17 +26,30 @@ final class ReplicaContainers {
 
     /** No further job begins. Completes when the running jobs have ended, or immediately while the context closes. */
     CompletableFuture<Void> stop() {
+        CompletableFuture<Void> stopped = stop(false);
+        all.forEach(ReplicaContainer::returnHeld);
+        return stopped;
+    }
+
+    /**
+     * As Spring's blocking stop. The caller may be one of the jobs, so the wait has a limit.
+     *
+     * @param runsHeld whether prefetched messages run until then
+     */
+    void stopWithin(Duration limit, boolean runsHeld) {
+        stop(runsHeld && !isClosing)
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        all.forEach(ReplicaContainer::returnHeld);
+    }
+
+    private CompletableFuture<Void> stop(boolean runsHeld) {
         synchronized (this) {
             isStarted = false;
         }
         CompletableFuture<Void> stopped = CompletableFuture.allOf(
-                all.stream().map(container -> container.stop(false)).toArray(CompletableFuture[]::new));
+                all.stream().map(container -> container.stop(runsHeld)).toArray(CompletableFuture[]::new));
         return isClosing ? completedFuture(null) : stopped;
-    }
-
-    /** The caller may be one of the jobs, so the wait has a limit. */
-    void stopWithin(Duration limit) {
-        stop().completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     void close() {

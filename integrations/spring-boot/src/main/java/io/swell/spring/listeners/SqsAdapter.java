@@ -116,7 +116,7 @@ final class SqsAdapter implements BrokerAdapter {
 
         @Override
         protected void doStop() {
-            containers.stopWithin(getContainerOptions().getListenerShutdownTimeout());
+            containers.stopWithin(getContainerOptions().getListenerShutdownTimeout(), false);
         }
 
         @Override

@@ -246,6 +246,18 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
     }
 
     @Test
+    void aStopByTheApplicationReturnsWhatHasNotBegunInTime() throws Exception {
+        try (ListenerNode node = node(SCALING + "max-replicas=1")) {
+            send(12);
+            await().until(() -> node.running() > 0);
+            containers(node.context).forEach(SmartLifecycle::stop);
+            node.letAllRun();
+            node.awaitStatus(status -> status.queued() == 12 - node.ended.size() && status.queued() > 0);
+            assertThat(node.begun).hasSizeBetween(1, 2);
+        }
+    }
+
+    @Test
     void aDirectContainerReturnsWhatItHasPrefetched() throws Exception {
         checkDownscale("spring.rabbitmq.listener.type=direct", "spring.rabbitmq.listener.direct.prefetch=250");
     }
