@@ -36,8 +36,8 @@ public final class DeploymentSlots {
     /** Null for a fixed number. */
     private final @Nullable MeasuredSlots measured;
 
-    /** Takes the place of all that is measured here, once a node of a server has reported. */
-    private final ServerNodes server = new ServerNodes();
+    /** Takes the place of all that is measured here, if the deployment is a server. */
+    private ServerNodes server = new ServerNodes();
 
     private CallUse use = CallUse.NONE;
     private @Nullable Totals last;
@@ -61,6 +61,7 @@ public final class DeploymentSlots {
             return this;
         }
         DeploymentSlots next = new DeploymentSlots(changed);
+        next.server = server;
         if (next.measured != null) {
             next.measured.adopt(present());
         }

@@ -75,7 +75,15 @@ public final class ServerNodes {
     private boolean hasNews;
     private long latestMicros;
     private double capacity;
-    private int slots;
+    private int slots = 1;
+
+    /**
+     * Nodes will report, and count as idle until they have. A new controller may get their load first, and would take hundreds of
+     * waiting requests for full slots. A simulation has no reports, and plays a server like any deployment.
+     */
+    public void expectReports() {
+        summary = Optional.of(new Summary(0, 0, 0, "", 1, Optional.empty(), 0));
+    }
 
     public void take(ServerUse use, long nowMicros) {
         nodes.computeIfAbsent(use.process(), first -> new Node(use)).take(use, nowMicros);
@@ -83,7 +91,7 @@ public final class ServerNodes {
         hasNews = true;
     }
 
-    /** Empty until a node has reported, and so for any other deployment. */
+    /** Empty for any other deployment. */
     public Optional<Summary> summary() {
         if (hasNews) {
             hasNews = false;
@@ -115,7 +123,7 @@ public final class ServerNodes {
         if (meanBusy > 0.001) {
             capacity = running / meanBusy;
         }
-        if (slots == 0 || Math.abs(capacity - slots) > 0.1 * slots) { // each change is sent to all nodes
+        if (Math.abs(capacity - slots) > 0.1 * slots) { // each change is sent to all nodes
             slots = (int) Math.max(1, Math.round(capacity));
         }
         boolean isUneven = idle > 0 && fullest.queuesSinceMicros <= now - UNEVEN_MICROS;

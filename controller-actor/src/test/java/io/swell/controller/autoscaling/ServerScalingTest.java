@@ -96,6 +96,14 @@ class ServerScalingTest {
     }
 
     @Test
+    void loadThatArrivesBeforeTheNodesReportsBuysNoNode() {
+        slots.server().expectReports();
+        Interval longPolls = new Interval(1, 0, 2_000, 100, 100, 0, 0, 1, false);
+
+        assertThat(sizing.observe(WeightedLoad.of(longPolls, slots))).isOne();
+    }
+
+    @Test
     void aQueueForADatabaseThatGivesNoConnectionBuysNoNode() {
         play(60, callers(2));
 
