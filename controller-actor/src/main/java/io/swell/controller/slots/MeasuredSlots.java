@@ -28,6 +28,8 @@ final class MeasuredSlots {
 
     private static final double HEADROOM = 2;
     private static final double MARGIN = 1.25;
+    private static final double SLOW = MARGIN * MARGIN;
+    private static final int ENOUGH_ANSWERS = 25;
     private static final double RECENT_SECONDS = 20;
     private static final double WORKED_HALF_LIFE_SECONDS = 600;
 
@@ -135,47 +137,60 @@ final class MeasuredSlots {
      */
     void watch(Window latest, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = latest.atOnce() / replicas;
-        boolean wereOverdue = areCallsOverdue();
         // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
-        boolean isOverloaded = latest.isSaturated() && latest.waitedSeconds() > 3 * latest.workedSeconds();
-        boolean mayHang = latest.failures() > 0 ? !isOverloaded || trial != null : concurrency >= FIRST / MARGIN;
-        boolean isSilent = latest.answers() == 0 && (wereOverdue || mayHang);
-        silentSeconds = isSilent ? silentSeconds + latest.seconds() : 0;
-        if (wereOverdue || areCallsOverdue()) {
-            if (!wereOverdue) {
-                retreat();
-            }
-            settle(usual.seconds());
+        boolean hasLongQueue = latest.isSaturated() && latest.waitedSeconds() > 3 * latest.workedSeconds();
+        boolean mayHang = latest.failures() > 0 ? !hasLongQueue || trial != null : concurrency >= FIRST / MARGIN;
+        if (followSilence(latest, mayHang)) {
             return;
         }
         if (latest.answers() > 0) {
-            byFailures.age(latest.seconds(), !latest.isSaturated(), bound);
+            boolean isCalm = !latest.isSaturated();
+            byFailures.age(latest.seconds(), isCalm, bound);
             // Only calls that come near it at their usual speed speak against it.
-            boolean seemsNeedless = !latest.isSaturated()
-                    && concurrency > byContention.slots() / 2.0
-                    && latest.work() < MARGIN * usual.seconds();
-            byContention.age(latest.seconds(), seemsNeedless, bound);
+            boolean isNear = concurrency > byContention.slots() / 2.0;
+            byContention.age(latest.seconds(), isCalm && isNear && !isSlower(latest, MARGIN), bound);
         }
         boolean isSettled = settlingSeconds <= 0 && concurrency <= MARGIN * present();
         settlingSeconds -= latest.seconds();
-        isOverloaded |= latest.isSaturated() && latest.rate() * usual.seconds() > latest.atOnce() / MARGIN;
-        boolean mayRetreat = present() > lastWorked();
-        if ((isSettled || mayRetreat) && !isOverloaded && alarm.rings(latest)) {
-            if (mayRetreat) {
-                retreat();
-                byFailures.postponeTest(); // one slot beyond a quota can fail a whole queue in an instant
-            } else if (latest.answers() > latest.failures()) {
-                alarm.accept();
-                byFailures.remove();
-                if (latest.work() > MARGIN * MARGIN * usual.seconds()) { // as in a pool that replicas share
-                    byContention.set(Math.min(lastWorked(), byContention.slots()));
-                }
-            }
+        boolean failsInQueue = hasLongQueue || (latest.isSaturated() && !isSlower(latest, MARGIN));
+        if ((isSettled || present() > lastWorked()) && !failsInQueue && alarm.rings(latest)) {
+            onFailures(latest);
         } else if (isSettled) {
             window = trial == null && latest.isSaturated() && !window.isSaturated() ? latest : window.plus(latest);
-            if (window.hasTurnedOver(window.seconds() >= 5 && (window.isSaturated() || trial != null) ? FIRST : 25)) {
+            // Full slots cannot wait for many long calls to end.
+            boolean isUrgent = window.seconds() >= 5 && (window.isSaturated() || trial != null);
+            if (window.hasTurnedOver(isUrgent ? FIRST : ENOUGH_ANSWERS)) {
                 judge(replicas, drainSeconds, mayTry);
                 window = Window.EMPTY;
+            }
+        }
+    }
+
+    private boolean isSlower(Window calls, double timesTheUsual) {
+        return !(calls.work() < timesTheUsual * usual.seconds());
+    }
+
+    /** Returns whether calls are overdue, or have been until this window. */
+    private boolean followSilence(Window latest, boolean mayHang) {
+        boolean wereOverdue = areCallsOverdue();
+        silentSeconds = latest.answers() == 0 && (wereOverdue || mayHang) ? silentSeconds + latest.seconds() : 0;
+        if (wereOverdue) {
+            settle(usual.seconds());
+        } else if (areCallsOverdue()) {
+            retreat();
+        }
+        return wereOverdue || areCallsOverdue();
+    }
+
+    private void onFailures(Window latest) {
+        if (present() > lastWorked()) {
+            retreat();
+            byFailures.postponeTest(); // one slot beyond a quota can fail a whole queue in an instant
+        } else if (latest.answers() > latest.failures()) {
+            alarm.accept();
+            byFailures.remove();
+            if (isSlower(latest, SLOW)) { // as in a pool that replicas share
+                byContention.set(Math.min(lastWorked(), byContention.slots()));
             }
         }
     }
@@ -263,7 +278,7 @@ final class MeasuredSlots {
                 byContention.remove();
             }
         }
-        if (ended.isRaise() && ended.slots() <= ceiling() && window.work() < MARGIN * MARGIN * usual.seconds()) {
+        if (ended.isRaise() && ended.slots() <= ceiling() && !isSlower(window, SLOW)) {
             earned = Math.max(earned, ended.slots());
         }
         if (present() != ended.slots()) {

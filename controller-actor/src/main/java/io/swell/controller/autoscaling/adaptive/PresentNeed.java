@@ -13,10 +13,13 @@ public final class PresentNeed {
     /** A queue is forgotten sooner, since it also follows a cold start or a stall, unless it then comes back. */
     private static final double QUEUE_SECONDS = 15;
 
+    /** The reserve of the sizing covers what slots lack of their reach beyond this share. */
+    private static final double NEARLY = 0.8;
+
     private static final double DRAIN_SECONDS = 10;
 
     private final Demand demand = new Demand();
-    private final Peak withQueue = new Peak(QUEUE_SECONDS);
+    private final Peak withQueue = new Peak(QUEUE_SECONDS / 3);
     private final Peak calm = new Peak(CALM_SECONDS);
 
     private double sinceQueueSeconds = Double.POSITIVE_INFINITY;
@@ -31,15 +34,15 @@ public final class PresentNeed {
      * @param reach the slots that the sizing counts with
      */
     public int observe(Interval interval, int slots, int reach) {
-        reachedSeconds = slots < reach ? 0 : reachedSeconds + interval.seconds();
+        reachedSeconds = slots < NEARLY * reach ? 0 : reachedSeconds + interval.seconds();
         demand.observe(interval, Math.exp(-interval.seconds() / QUEUE_SECONDS));
         // While hardly any request ends, their time is a guess, and so is the demand.
         double measured = demand.isMeasured() && interval.ended() > 0 ? demand.inService() : 0;
         boolean hasQueue = interval.waiting() >= 1;
-        boolean isBack = sinceQueueSeconds > QUEUE_SECONDS / 2 && sinceQueueSeconds < CALM_SECONDS;
+        boolean isBack = sinceQueueSeconds > QUEUE_SECONDS / 3 && sinceQueueSeconds < CALM_SECONDS;
         sinceQueueSeconds = hasQueue ? 0 : sinceQueueSeconds + interval.seconds();
         withQueue.observe(measured, interval.seconds());
-        calm.observe(hasQueue && !isBack ? 0 : measured, interval.seconds());
+        calm.observe((hasQueue && !isBack) || measured == 0 ? 0 : interval.running(), interval.seconds());
         double level = Math.max(demand.inService(), Math.max(withQueue.highest(), calm.highest()));
         double reserve = Math.sqrt(level); // the standard deviation of random arrivals
         double toDrain = interval.waitingNow() * Math.min(1, demand.serviceSeconds() / DRAIN_SECONDS);
