@@ -114,9 +114,9 @@ final class SlowStartTest {
         SimulatedCalls swell = new SimulatedCalls();
         swell.run(2, 200);
         ReplicaLoad cold = swell.replicas().get(1);
-        cold.setReachable(false);
+        cold.setNodeState(NodeState.UNREACHABLE);
         cold.setWarming(true);
-        swell.clock.after(60 * SECOND, () -> cold.setReachable(true));
+        swell.clock.after(60 * SECOND, () -> cold.setNodeState(NodeState.REACHABLE));
         int[] calls = new int[2];
         swell.atReplica = (replica, work) -> {
             calls[replica] += swell.clock.now >= 60 * SECOND ? 1 : 0;
