@@ -46,6 +46,6 @@ public final class PresentNeed {
         double level = Math.max(demand.inService(), Math.max(withQueue.highest(), calm.highest()));
         double reserve = Math.sqrt(level); // the standard deviation of random arrivals
         double toDrain = interval.waitingNow() * Math.min(1, demand.serviceSeconds() / DRAIN_SECONDS);
-        return reachedSeconds > QUEUE_SECONDS ? 0 : (int) WholeReplicas.up((level + reserve + toDrain) / slots);
+        return reachedSeconds > QUEUE_SECONDS ? 0 : WholeReplicas.up((level + reserve + toDrain) / slots);
     }
 }
