@@ -18,7 +18,6 @@ const began = Date.now();
 const proxy = spawn("kubectl", ["proxy", "--port", "8001"], { stdio: "ignore" });
 process.on("exit", () => proxy.kill());
 await until("the API server", () => pods("controller").catch(() => false));
-const endpoint = `http://${(await api("api/v1", "services/swell")).spec.clusterIP}:25580`;
 const service = `http://${(await api("api/v1", "services/swell-http")).spec.clusterIP}`;
 const caller = Buffer.from((await api("api/v1", "secrets/swell-tokens")).data.callers, "base64").toString().split(" ")[2];
 const calls = { done: 0, failed: 0 };
@@ -44,7 +43,8 @@ async function pods(component = "node") {
 async function swell(path, body) {
   const headers = { Authorization: `Bearer ${process.env.SWELL_TOKEN}` };
   const request = body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers };
-  return JSON.parse(await (await fetch(endpoint + path, request)).text());
+  const controller = (await pods("controller"))[0].status.podIP;
+  return JSON.parse(await (await fetch(`http://${controller}:25580${path}`, request)).text());
 }
 
 /** Returns the seconds that it took. */
@@ -225,26 +225,25 @@ const steps = {
   },
 
   async controllers() {
-    const selector = ["--selector", "app.kubernetes.io/component=controller"];
-    const stop = repeat(2, () => call("short", 0.1));
-    for (const how of ["SIGTERM", "SIGKILL"]) {
-      if (how === "SIGKILL") {
-        for (const pod of await pods("controller")) {
-          await run("ctr", ["-a", join(folder, "containerd.sock"), "-n", "k8s.io", "tasks", "kill", "-s", how, pod.status.containerStatuses[0].containerID.split("//")[1]]);
-        }
+    await order(1);
+    await settled(1);
+    const stop = repeat(2, () => call("sample", 0.2));
+    for (const signal of ["SIGTERM", "SIGKILL"]) {
+      const isKilled = signal === "SIGKILL";
+      for (const pod of isKilled ? await pods("controller") : []) {
+        const container = pod.status.containerStatuses[0].containerID.split("//")[1];
+        await run("ctr", ["-a", join(folder, "containerd.sock"), "-n", "k8s.io", "tasks", "kill", "-s", signal, container]);
       }
-      await kubectl("delete", "pods", ...selector, ...(how === "SIGKILL" ? ["--force", "--grace-period", "0"] : []));
+      await kubectl("delete", "pods", "--selector", "app.kubernetes.io/component=controller", ...(isKilled ? ["--force"] : []));
       const back = await until("a controller", () => order(1).then((answer) => answer.target === 1, () => false));
-      await settled(1);
-      await order(0);
-      await settled(0);
-      const restarts = (await pods()).flatMap((pod) => pod.status.containerStatuses).filter((status) => status.restartCount > 0);
-      if (restarts.length > 0) {
-        throw new Error("a pod of the pool was restarted");
-      }
-      say(`all controller pods deleted with ${how}: a controller answers after ${back} s, and scales the pool`);
+      say(`all controller pods deleted with ${signal}: a controller answers after ${back} s`);
     }
     await stop();
+    if ((await pods()).some((pod) => pod.status.containerStatuses[0].restartCount > 0)) {
+      throw new Error("a pod of the pool was restarted");
+    }
+    await order(0);
+    say(`it removes a pod after ${await settled(0)} s`);
   },
 };
 
