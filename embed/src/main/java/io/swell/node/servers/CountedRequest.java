@@ -77,7 +77,7 @@ final class CountedRequest implements ServerRequest {
             CURRENT.set(this);
             enteredNanos = System.nanoTime();
             waitedAtEntry = waitedNanos;
-            cpuAtEntry = threadCpuNanos();
+            cpuAtEntry = server.hasSlowRequests(enteredNanos) ? threadCpuNanos() : -1;
         }
     }
 

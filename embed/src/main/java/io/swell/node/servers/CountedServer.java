@@ -40,6 +40,7 @@ final class CountedServer implements ServerLoad {
     private static final Logger LOG = LoggerFactory.getLogger(CountedServer.class);
     private static final RequestOutcome COMPLETED = new RequestOutcome.Completed("");
     private static final long POLL_MILLIS = 100;
+    private static final long SLOW_MEMORY_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** Null if the server is only drained. */
     private final @Nullable Reporting reporting;
@@ -50,6 +51,7 @@ final class CountedServer implements ServerLoad {
     private final ServerSampler sampler;
     private volatile RoutingLimits limits = new RoutingLimits(Integer.MAX_VALUE, -1, Optional.empty());
     private volatile long lateAfterNanos = Long.MAX_VALUE;
+    private volatile long slowEndedNanos = System.nanoTime() - SLOW_MEMORY_NANOS;
     private volatile boolean isDraining;
     private volatile String awaited = "its server";
 
@@ -120,6 +122,9 @@ final class CountedServer implements ServerLoad {
         long elsewhere = hasLeftItsThread ? sampler.takeWaitOfOtherThread() : 0;
         long served = Math.max(0, Math.max(0, inside - waitedNanos) - elsewhere);
         long took = request.queuedNanos + inside;
+        if (took > lateAfterNanos / 2) {
+            slowEndedNanos = nowNanos;
+        }
         admit(requests.end(request, failure != null, took - served > lateAfterNanos, nowNanos), nowNanos);
         if (reporting == null) {
             return;
@@ -154,6 +159,11 @@ final class CountedServer implements ServerLoad {
             sampler.measureThisThread();
         }
         return reporting != null;
+    }
+
+    /** Otherwise no wait for a CPU makes a request late, and the system calls that would measure it are saved. */
+    boolean hasSlowRequests(long nowNanos) {
+        return nowNanos - slowEndedNanos < SLOW_MEMORY_NANOS;
     }
 
     double waitPerCpuTime() {

@@ -20,8 +20,8 @@ final class ServerQueue {
     /** A shorter delay is the time that a thread takes to wake up. */
     private static final long NOTABLE_NANOS = 5_000_000;
 
-    /** A task follows after this share of the oldest one's wait, so that a stalled executor gets only some dozens. */
-    private static final int SPACING = 8;
+    /** A task follows after this share of the oldest one's wait, so that a stalled executor gets few. */
+    private static final int SPACING = 16;
 
     private static final double RATE_SECONDS = 0.5;
 
@@ -64,7 +64,12 @@ final class ServerQueue {
 
     private long waitNanos(long nowNanos) {
         Long oldest = submitted.peek();
-        long wait = Math.max(delayNanos, oldest == null ? 0 : nowNanos - oldest);
+        long wait = delayNanos;
+        if (oldest != null) {
+            // The request entered the queue between the last task that has run and the next one.
+            long least = nowNanos - oldest;
+            wait = Math.max(least, (least + wait) / 2);
+        }
         return wait < NOTABLE_NANOS ? 0 : wait;
     }
 

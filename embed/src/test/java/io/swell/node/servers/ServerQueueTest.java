@@ -24,13 +24,13 @@ class ServerQueueTest {
     }
 
     @Test
-    void aRequestHasWaitedAsLongAsTheTaskBeforeIt() {
+    void aRequestHasWaitedAboutAsLongAsTheTasksBeforeAndBehindIt() {
         queue.readWith(() -> new Usage(10, 10, 30 + tasks.size()));
 
         assertThat(sampleFor(800).waiting()).isEqualTo(30);
         tasks.remove().run();
 
-        assertThat(queue.left(now)).isEqualTo(800 * MILLIS);
+        assertThat(queue.left(now)).isEqualTo(775 * MILLIS);
     }
 
     @Test
@@ -49,7 +49,7 @@ class ServerQueueTest {
 
         sampleFor(3_600_000);
 
-        assertThat(tasks).hasSizeLessThan(100);
+        assertThat(tasks).hasSizeLessThan(200);
     }
 
     @Test
@@ -65,6 +65,6 @@ class ServerQueueTest {
             latest = sampleFor(50);
         }
 
-        assertThat(latest.waiting()).isBetween(38, 42);
+        assertThat(latest.waiting()).isBetween(36, 42);
     }
 }

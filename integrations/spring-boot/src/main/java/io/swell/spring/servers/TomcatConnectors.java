@@ -26,6 +26,9 @@ import org.springframework.beans.DirectFieldAccessor;
  */
 final class TomcatConnectors {
 
+    /** The client's port in this thread's previous request. */
+    private static final ThreadLocal<int[]> PREVIOUS_PORT = ThreadLocal.withInitial(() -> new int[] {-1});
+
     private final WebResourceRoot resources;
     private final Optional<Duration> maxConnectionAge;
 
@@ -41,8 +44,15 @@ final class TomcatConnectors {
         this.maxConnectionAge = maxConnectionAge;
     }
 
+    /** The executor in whose queue the request was. A thread takes its connection's next request directly if that has arrived. */
     @Nullable
     Executor executorOf(ServletRequest request) {
+        int[] previous = PREVIOUS_PORT.get();
+        int port = request.getRemotePort();
+        if (previous[0] == port) {
+            return null;
+        }
+        previous[0] = port;
         Executor only = onlyExecutor;
         return only != null ? only : executors.get(request.getLocalPort());
     }
