@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,8 @@ final class ListenerReplica {
     private final Deliveries deliveries;
     private final List<CompletableFuture<Void>> retired = new ArrayList<>();
 
-    private int runningJobs;
-    private int replacedContainers;
+    private final AtomicInteger runningJobs = new AtomicInteger();
+    private final AtomicInteger replacedContainers = new AtomicInteger();
 
     ListenerReplica(Started listener, ReplicaContainers containers, Deliveries deliveries) {
         this.listener = listener;
@@ -141,23 +142,31 @@ final class ListenerReplica {
         }
     }
 
-    /** One container keeps to its concurrency by itself. */
-    private synchronized void takeSlot() throws InterruptedException {
-        while (replacedContainers > 0 && runningJobs >= deliveries.slots()) {
-            wait();
+    /** One container keeps to its concurrency by itself, so its jobs need no lock. */
+    private void takeSlot() throws InterruptedException {
+        if (replacedContainers.get() == 0) {
+            runningJobs.incrementAndGet();
+            return;
         }
-        runningJobs++;
+        synchronized (this) {
+            while (replacedContainers.get() > 0 && runningJobs.get() >= deliveries.slots()) {
+                wait();
+            }
+            runningJobs.incrementAndGet();
+        }
     }
 
-    private synchronized void freeSlot() {
-        runningJobs--;
-        if (replacedContainers > 0) {
-            notifyAll();
+    private void freeSlot() {
+        runningJobs.decrementAndGet();
+        if (replacedContainers.get() > 0) {
+            synchronized (this) {
+                notifyAll();
+            }
         }
     }
 
     private synchronized void countReplaced(int change) {
-        replacedContainers += change;
+        replacedContainers.addAndGet(change);
         notifyAll();
     }
 }
