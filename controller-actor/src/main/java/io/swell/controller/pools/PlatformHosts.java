@@ -29,7 +29,7 @@ public final class PlatformHosts implements Extension {
         return system.registerExtension(ID);
     }
 
-    /** @param addresses of all hosts on which a node may still run; must not block */
+    /** Sets where the list comes from: the addresses of all hosts on which a node may still run. The source must not block. */
     public void listWith(Supplier<CompletionStage<Set<String>>> addresses) {
         source = addresses;
     }

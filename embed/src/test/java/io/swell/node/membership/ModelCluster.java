@@ -146,7 +146,7 @@ final class ModelCluster {
     }
 
     private boolean receives(ModelNode from, ModelNode to) {
-        return from == to
+        return from.equals(to)
                 || (runs(from) && runs(to) && !isCut.test(from.address, to.address) && !to.removed.contains(from));
     }
 
@@ -210,7 +210,7 @@ final class ModelCluster {
         }
         seeds.stream().map(nodes::get).forEach(seed -> compareClusters(node, seed));
         boolean isAdmitted =
-                node.members().noneMatch(member -> member.node() == node && member.status() == Status.JOINING);
+                node.members().noneMatch(member -> node.equals(member.node()) && member.status() == Status.JOINING);
         node.members()
                 .map(Member::node)
                 .filter(member ->
@@ -219,7 +219,7 @@ final class ModelCluster {
                 .findAny()
                 .ifPresent(unaware -> node.down(node.address));
         boolean isTold = nodes.stream().anyMatch(teller -> teller.removed.contains(node) && receives(teller, node));
-        if (isTold || node.members().anyMatch(member -> member.node() == node && member.status() == Status.DOWN)) {
+        if (isTold || node.members().anyMatch(member -> node.equals(member.node()) && member.status() == Status.DOWN)) {
             exit(node, true);
         }
     }
@@ -235,7 +235,7 @@ final class ModelCluster {
                 .allMatch(member -> !reported.contains(member.node().address)
                         && (member.status() == Status.JOINING
                                 || member.node().members.equals(node.members)));
-        if (hasConverged && !staying.isEmpty() && staying.get(0).node() == node) {
+        if (hasConverged && !staying.isEmpty() && node.equals(staying.get(0).node())) {
             Set<ModelNode> downed = new HashSet<>(node.members.keySet());
             staying.forEach(member -> downed.remove(member.node()));
             node.remove(downed, now);

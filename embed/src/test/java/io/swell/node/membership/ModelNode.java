@@ -132,7 +132,7 @@ final class ModelNode {
         return members()
                 .filter(member -> member.status != Status.DOWN)
                 .map(Member::node)
-                .filter(node -> node == this || !reported.contains(node.address));
+                .filter(node -> equals(node) || !reported.contains(node.address));
     }
 
     /** As {@link VoterWatch} does. */
@@ -168,7 +168,7 @@ final class ModelNode {
         return members()
                 .filter(member -> member.node.isController == isController && member.upNumber < Integer.MAX_VALUE)
                 .min(Comparator.comparing(Member::upNumber))
-                .filter(oldest -> oldest.node == this && oldest.status == Status.UP)
+                .filter(oldest -> equals(oldest.node) && oldest.status == Status.UP)
                 .isPresent();
     }
 
