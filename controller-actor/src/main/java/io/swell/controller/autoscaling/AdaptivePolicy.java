@@ -49,8 +49,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     private boolean hasLearned;
 
-    /** Whether it wants more replicas than the sizing, because measured slots have yet to grow. */
-    private boolean awaitsSlots;
+    /** What the sizing wants. More are wanted while measured slots have yet to grow. */
+    private int sized = Integer.MAX_VALUE;
 
     @Override
     public void watch(AutoscalingContext context) {
@@ -81,6 +81,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
     }
 
+    int lastingReplicas() {
+        return wanted > sized ? sized : Integer.MAX_VALUE;
+    }
+
     String breach() {
         return sizing == null ? "" : sizing.breach();
     }
@@ -102,6 +106,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         restored = null;
         hasLearned = false;
         wanted = context.target();
+        sized = wanted;
         remember(context);
     }
 
@@ -136,9 +141,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 context.target() > context.running());
         Interval interval = replicaSlots == null ? real : WeightedLoad.of(real, replicaSlots);
         isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
-        int sized = its.observe(interval);
+        sized = its.observe(interval);
         wanted = Math.max(sized, Math.min(context.config().maxReplicas(), atPresentSlots(real)));
-        awaitsSlots = wanted > sized;
         hasLearned = true;
     }
 
@@ -228,7 +232,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
             return "";
         }
         return its.sentence(isWeighted)
-                + (awaitsSlots ? "; more replicas until more slots have proved themselves" : "")
+                + (wanted > sized ? "; more replicas until more slots have proved themselves" : "")
                 + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
     }
 }

@@ -110,6 +110,11 @@ public final class PolicyInUse {
         }
     }
 
+    /** The most replicas that it will want once measured slots have grown. */
+    public int lastingReplicas() {
+        return policy instanceof AdaptivePolicy adaptive ? adaptive.lastingReplicas() : Integer.MAX_VALUE;
+    }
+
     /** How the promise of the policy {@code adaptive} is broken, in words; empty if it is kept, and for other policies. */
     public String breach() {
         return policy instanceof AdaptivePolicy adaptive ? adaptive.breach() : "";

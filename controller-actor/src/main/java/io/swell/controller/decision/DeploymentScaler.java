@@ -419,7 +419,10 @@ public final class DeploymentScaler {
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        return slots.areGrowing() ? need.atMost(Math.max(1, slots.replicas())) : need;
+        if (slots.areGrowing()) {
+            return need.atMost(Math.max(1, slots.replicas()));
+        }
+        return slots.hasLastingQueue() ? need : need.atMost(Math.max(slots.replicas(), policy.lastingReplicas()));
     }
 
     /**

@@ -237,6 +237,11 @@ public final class DeploymentSlots {
                 && present() < most();
     }
 
+    /** Whether calls have waited for a slot for more than a moment. */
+    public boolean hasLastingQueue() {
+        return hasQueue && stuckSeconds > 0;
+    }
+
     /** That ran when it last looked. */
     public int replicas() {
         return replicas;

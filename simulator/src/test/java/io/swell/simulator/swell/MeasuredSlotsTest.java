@@ -154,6 +154,13 @@ class MeasuredSlotsTest {
     }
 
     @Test
+    void slowFirstCallsOrderNoNode() {
+        Trace trace = open(120, at -> at < 60 ? 60 : 200, 0.001, at -> at < 5 ? 0.4 : 0.1);
+
+        assertThat(onNodes("auto", trace, Backend.UNLIMITED).mostNodes()).isOne();
+    }
+
+    @Test
     void aDependencyThatGetsSlowerBuysNoFleet() {
         OnNodes run = onNodes("auto", open(600, at -> 100, 0.003, at -> at < 200 ? 0.15 : 1.5), Backend.UNLIMITED);
 
