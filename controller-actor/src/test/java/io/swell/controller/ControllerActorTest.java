@@ -74,6 +74,7 @@ class ControllerActorTest {
                         ControllerCommand.SetReportInterval.class,
                         ControllerCommand.CanaryCounts.class,
                         ControllerCommand.OfferBacklog.class,
+                        ControllerCommand.ServerUse.class,
                         ControllerCommand.ChangePool.class,
                         ControllerCommand.OrderNodes.class,
                         ControllerCommand.Local.class));

@@ -82,6 +82,7 @@ class AgedPoolTest {
             aged.commands.clear();
             aged.platform().exits.clear();
             aged.fleet.takeColdStarts(); // as the history does
+            aged.scaler.planner().takeEnded(); // as the controller's actor does
         }
         aged.run(7_200);
     }

@@ -28,11 +28,11 @@ class RemovalTimesTest {
 
     @Test
     void swellNodeConfHasTheRemovalTimesOfTheDefaultClusterSize() {
-        assertThat(ConfigFactory.parseResources("swell-node.conf")
-                        .getConfig("akka.cluster.split-brain-resolver")
-                        .withoutPath("active-strategy"))
-                .satisfies(file -> file.entrySet().forEach(entry -> assertThat(file.getDuration(entry.getKey()))
-                        .isEqualTo(node("").getDuration("akka.cluster.split-brain-resolver." + entry.getKey()))));
+        Config file = ConfigFactory.parseResources("swell-node.conf");
+
+        assertThat(RemovalTimes.of(5).entrySet()).hasSize(2).allSatisfy(time -> assertThat(
+                        file.getDuration(time.getKey()))
+                .isEqualTo(node("").getDuration(time.getKey())));
     }
 
     private static Config node(String operators) {
