@@ -201,8 +201,9 @@ class MetricsPartTest {
 
     @Test
     void eachAlertReadsOnlyServedMetricsAndHasASummaryAndADescription() throws IOException {
-        List<String> alerts = List.of(
-                Files.readString(ROOT.resolve("deploy/prometheus/alerts.yaml")).split("- alert: "));
+        List<String> alerts = List.of(Files.readString(ROOT.resolve("deploy/prometheus/alerts.yaml"))
+                .replaceAll("(?m)^ *#.*\n", "")
+                .split("- alert: "));
         assertThat(alerts).hasSizeGreaterThan(8);
         for (String alert : alerts.subList(1, alerts.size())) {
             Matcher parts = Pattern.compile(
