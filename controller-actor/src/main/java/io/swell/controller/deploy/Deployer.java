@@ -86,8 +86,9 @@ public final class Deployer {
             fleet.deploy(config.id(), specs.template(config));
         }
         if (!notRestored.isEmpty()) {
-            log.warn(
-                    "Policies start without their saved state: it is damaged, or belongs to another configuration."
+            // This is usual after a restart with changed settings.
+            log.info(
+                    "Policies start without their saved state: it belongs to other settings, or is damaged."
                             + " No action is needed; they learn again. deployments={} first={}",
                     notRestored.size(),
                     notRestored.stream().limit(10).toList());
