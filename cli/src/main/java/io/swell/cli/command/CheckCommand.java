@@ -6,12 +6,14 @@ import io.swell.cli.doctor.NodeSetup;
 import io.swell.cli.settings.SettingsFiles;
 import io.swell.cli.text.TextTable;
 import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.config.DeploymentConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,13 @@ import picocli.CommandLine.Parameters;
 /** Shows the deployments of a file, or everything that is wrong with it. */
 @Command(name = "check", description = "Check a configuration file and show the resulting deployments.")
 final class CheckCommand extends Subcommand {
+
+    /** Stands for a setting that the deployment's policy does not scale by. */
+    private static final String UNUSED = "-";
+
+    private static final Set<String> WITHOUT_TARGET = Set.of(AutoscalingConfig.ADAPTIVE, BacklogConfig.POLICY);
+    private static final Set<String> WITH_OWN_TIMING =
+            Set.of(AutoscalingConfig.ADAPTIVE, "panic-window", "target-tracking");
 
     @Parameters(paramLabel = "FILE", description = "File of deployments, or configuration of a node.")
     private Path file = Path.of("");
@@ -69,15 +78,17 @@ final class CheckCommand extends Subcommand {
                 "handler");
         for (DeploymentConfig each : deployments) {
             AutoscalingConfig autoscaling = each.autoscaling();
+            boolean hasTarget = !WITHOUT_TARGET.contains(autoscaling.policy());
+            boolean hasDelays = !WITH_OWN_TIMING.contains(autoscaling.policy());
             table.row(
                     each.id(),
                     range(autoscaling),
-                    number(autoscaling.targetOngoingRequests()),
+                    hasTarget ? number(autoscaling.targetOngoingRequests()) : UNUSED,
                     each.measuresSlots() ? "auto" : Integer.toString(each.maxOngoingRequests()),
                     each.maxQueuedRequests() < 0 ? "no limit" : each.maxQueuedRequests(),
-                    text(autoscaling.lookBackPeriod()),
-                    text(autoscaling.upscaleDelay()),
-                    text(autoscaling.downscaleDelay()),
+                    hasDelays ? text(autoscaling.lookBackPeriod()) : UNUSED,
+                    hasDelays ? text(autoscaling.upscaleDelay()) : UNUSED,
+                    hasDelays ? text(autoscaling.downscaleDelay()) : UNUSED,
                     autoscaling.policy(),
                     amounts(each.resources().amounts()),
                     each.handler().isEmpty() ? "(in code)" : each.handler());

@@ -88,6 +88,18 @@ class RootCommandTest {
     }
 
     @Test
+    void checkLeavesOutSettingsThatThePolicyDoesNotScaleBy() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("goals.conf"),
+                "quotes.autoscaling.slo.wait = 1s, mails.autoscaling.backlog.drain-within = 1m");
+
+        assertThat(swell("check", file.toString())).isEqualTo(ExitCode.OK);
+        assertThat(out().replaceAll(" +", " "))
+                .contains(
+                        "quotes 1..100 - 5 no limit - - - adaptive ", "mails 1..100 - 5 no limit 30s 30s 10m backlog ");
+    }
+
+    @Test
     void checkPrintsAllErrorsAndNothingElse() throws IOException {
         Path file =
                 Files.writeString(folder.resolve("bad.conf"), "a.max-ongoing-requests = 0, b.max-ongoing-requests = 0");
