@@ -100,7 +100,7 @@ final class Overrides {
     }
 
     /**
-     * The outcome after all of them.
+     * Applies the fallback, the limit at a bottleneck, an override and {@code recommend-only} to a decision.
      *
      * @param target replicas the deployment has so far
      * @param limit null unless replicas are limited because of a bottleneck

@@ -24,7 +24,7 @@ import java.util.function.Function;
  */
 public final class StartLines {
 
-    /** A start that waits, perhaps for a deployment behind it in the line, holds up the others for this long. */
+    /** The next start in a line begins after this time, since the present start may be waiting for that deployment. */
     private static final long PATIENCE_MICROS = 3_000_000;
 
     /** The same while it fills the heap. */

@@ -10,10 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses which replicas a downscale removes. Which replicas go first when there are too many: those still starting (no request uses
- * them), then those on hosts that cannot be reached, then those that hang, then those on nodes that are to be retired, then those of
- * the most crowded zone, then those with the fewest requests that a drain might lose, then those that warm up, then those on the emptiest node of a pool (so
- * that it can go), then those on the most crowded host (what is left stays spread), then the newest.
+ * Chooses which replicas a downscale removes. The first of these that differs decides, and the replica that it describes goes first:
+ *
+ * <ol>
+ *   <li>it is still starting, so no request uses it
+ *   <li>its host cannot be reached
+ *   <li>it hangs
+ *   <li>its node is to be retired
+ *   <li>its zone has the most replicas of the deployment
+ *   <li>it has the fewest requests that a drain might lose
+ *   <li>it still warms up
+ *   <li>it is on the emptiest node of a pool, so that the node can go
+ *   <li>its host has the most replicas of the deployment, so that the others stay spread
+ *   <li>it is the newest
+ * </ol>
  */
 final class VictimOrder {
 
