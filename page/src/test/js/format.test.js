@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clock, duration, minute, number, percent, plural } from "../../main/resources/io/swell/node/page/format.js";
+import { clock, duration, minute, number, percent, plural, unbroken } from "../../main/resources/io/swell/node/page/format.js";
 
 test("larger numbers have fewer decimals", () => {
   assert.deepEqual([0, 0.126, 1.26, -1.26, 99.94, 1234.6].map(number), ["0", "0.13", "1.3", "-1.3", "99.9", "1,235"]);
@@ -19,6 +19,10 @@ test("times are local, and the hour after midnight is 00", () => {
   const seconds = new Date(2025, 0, 15, 0, 7, 9).getTime() / 1000;
   assert.equal(clock(seconds), "00:07:09");
   assert.equal(minute(seconds), "00:07");
+});
+
+test("no line breaks between a number and its unit", () => {
+  assert.equal(unbroken("4 slots in 12 s; 1.0 % may"), "4 slots in 12\u00a0s; 1.0\u00a0% may");
 });
 
 test("only one is singular", () => {

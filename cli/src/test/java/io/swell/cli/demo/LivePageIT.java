@@ -155,6 +155,10 @@ class LivePageIT {
 
         browser.click("replay");
         await("the decision", text(".decisions") + ".includes('→ 4')");
+        await("its short reason", text(".decisions li span") + ".includes(' replicas at 4 each')");
+        await("no name of a setting", "!" + text(".decisions") + ".includes('(target-ongoing-requests)')");
+        browser.evaluate("document.querySelector('.decisions button').click()");
+        await("the whole reason", text(".decisions") + ".includes('(target-ongoing-requests)')");
         await("charts", "document.querySelectorAll('.plot canvas').length === 7");
         await("how long requests waited", "/99 % within [1-9]/.test(" + text(".stack") + ")");
         replaysTheRealRun();

@@ -231,8 +231,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         if (its == null || config == null) {
             return "";
         }
-        return its.sentence(isWeighted)
-                + (wanted > sized ? "; more replicas until more slots have proved themselves" : "")
-                + (wanted >= config.maxReplicas() ? "; at max-replicas" : "");
+        return its.sentence(
+                isWeighted,
+                (wanted > sized ? ", with more replicas until more slots have proved themselves" : "")
+                        + (wanted >= config.maxReplicas() ? ", at max-replicas" : ""));
     }
 }

@@ -9,6 +9,7 @@ import io.swell.controller.decision.Decision.Load;
 import io.swell.controller.decision.Decision.Overridden;
 import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.DecisionReason;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +24,7 @@ public final class DecisionText {
     private final Decision decision;
     private final Basis basis;
 
-    /** Whether names of settings in brackets are left out, and the reasons of what an operator has overridden. */
+    /** Whether to leave out what most decisions repeat: names of settings and policies, background, and overridden reasons. */
     private final boolean isShort;
 
     /** @param basis of the last decision, also for one that it overrides: only this basis has the policy's explanation */
@@ -35,12 +36,14 @@ public final class DecisionText {
 
     /** The decision as a sentence. */
     public static String of(Decision decision) {
-        return past(decision).sentence();
+        DecisionText text = new DecisionText(decision, decision.basis(), false);
+        return text.headline() + ": " + text.cause();
     }
 
     static Explanation past(Decision decision) {
         DecisionText text = new DecisionText(decision, decision.basis(), false);
-        return new Explanation(decision.reason().code(), text.headline(), text.cause(), "");
+        String summary = new DecisionText(decision, decision.basis(), true).cause();
+        return new Explanation(decision.reason().code(), text.headline(), text.cause(), summary);
     }
 
     /**
@@ -51,8 +54,7 @@ public final class DecisionText {
     public static Explanation present(Decision decision, String limit) {
         Explanation parts = past(decision);
         String more = limit.isEmpty() ? "" : "; " + limit;
-        String summary = new DecisionText(decision, decision.basis(), true).cause();
-        return new Explanation(parts.code(), parts.headline(), parts.cause() + more, summary + more);
+        return new Explanation(parts.code(), parts.headline(), parts.cause() + more, parts.summary() + more);
     }
 
     private String cause() {
@@ -204,8 +206,7 @@ public final class DecisionText {
 
     private String needed(Wanted wanted) {
         if (!basis.followed().isEmpty()) {
-            return "policy " + basis.config().policy() + " wants " + replicas(wanted.replicas()) + " ("
-                    + basis.followed() + ")";
+            return followed(wanted.replicas());
         }
         int whole = WholeReplicas.up(wanted.desired());
         boolean isOne = number(basis.load().assumed()).equals("1");
@@ -215,6 +216,17 @@ public final class DecisionText {
         }
         boolean isMore = wanted.desired() > basis.running();
         return needed + ", " + (isMore ? "upscaling-factor" : "downscaling-factor") + " makes it " + wanted.replicas();
+    }
+
+    /** The reason of a policy that gives its own. Of {@code adaptive}'s clauses, only the first accounts for the number. */
+    private String followed(int wanted) {
+        String policy = basis.config().policy();
+        String words = isShort && policy.equals(AutoscalingConfig.ADAPTIVE)
+                ? basis.followed().split("; ", 2)[0]
+                : basis.followed();
+        return isShort && wanted == decision.target()
+                ? words
+                : "policy " + policy + " wants " + replicas(wanted) + " (" + words + ")";
     }
 
     private String how() {

@@ -41,15 +41,20 @@ final class SlotText {
             return "";
         }
         String takes = "a replica takes " + (slots.present() < slots.most() ? "up to " : "") + slots.most();
-        return switch (slots.limit()) {
-            case FIXED -> times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
-            case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
-            case CPU -> times() + ", so " + takes;
-            case CONTENTION ->
-                "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
-            case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
-            case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
-        };
+        String most =
+                switch (slots.limit()) {
+                    case FIXED ->
+                        times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
+                    case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
+                    case CPU -> times() + ", so " + takes;
+                    case CONTENTION ->
+                        "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
+                    case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
+                    case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
+                };
+        return slots.present() == slots.most()
+                ? most
+                : most + "; it has " + slots.present() + (slots.present() == 1 ? " slot now" : " slots now");
     }
 
     /**

@@ -186,6 +186,22 @@ class DecisionTextTest {
     }
 
     @Test
+    void theSummaryOfThePolicyAdaptiveLeavesOutWhatEachDecisionRepeats() {
+        Timeline timeline = Timeline.of(
+                deployment().bounds(1, 3).slo(1, 0.01).policy("adaptive").config());
+        for (int second = 0; second < 30; second++) {
+            timeline.at(second).load(40).decide();
+        }
+
+        Explanation why = DecisionText.present(timeline.state().explain(), "");
+
+        assertThat(why.cause())
+                .startsWith("policy adaptive wants 3 replicas (sized for ")
+                .contains("; a replica ", " waited longer than slo.wait ");
+        assertThat(why.summary()).matches("sized for \\d+ concurrent requests, [^;()]*, at max-replicas");
+    }
+
+    @Test
     void theSummaryOfAManualOrderEndsWithWhatWouldHappenOtherwise() {
         ScalingOrder order = new ScalingOrder(ScalingOrder.Kind.SCALE, 7, ScalingOrder.UNLIMITED);
         Decision decision = Timeline.of(Declared.deployment().config())

@@ -23,6 +23,11 @@ class SlotTextTest {
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
     private SlotText text(String keys, int cpu, int cpuWait, int wait, int queued) {
+        return text(keys, cpu, cpuWait, wait, queued, 200);
+    }
+
+    /** @param hostSlots the slots that the replica's host reports */
+    private SlotText text(String keys, int cpu, int cpuWait, int wait, int queued, int hostSlots) {
         DeploymentConfig config = SwellSettings.fromConfig(
                         ConfigFactory.parseString("swell.deployments.it { " + keys + " }")
                                 .withFallback(ConfigFactory.defaultReference()))
@@ -33,7 +38,7 @@ class SlotTextTest {
         Totals start = new Totals(0, 0, 0, 0, 0, 0, queued, (int) calls, 1);
         Totals end = new Totals(
                 20_000_000, 2_000, 2_000, 0, queued * 20_000_000L, (long) (calls * 20e6), queued, (int) calls, 1);
-        slots.setUse(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, 200));
+        slots.setUse(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, hostSlots));
         slots.watch(start, true);
         slots.watch(end, true);
         recent = Window.between(start, end, false);
@@ -45,6 +50,12 @@ class SlotTextTest {
         assertThat(text("max-ongoing-requests = auto", 2, 0, 100, 0).reason())
                 .isEqualTo("a call computes for 2 ms and waits for 100 ms, so a replica takes 200 (max-auto-requests)");
         assertThat(text("max-ongoing-requests = auto", 80, 0, 0, 0).reason()).endsWith("so a replica takes 1");
+    }
+
+    @Test
+    void namesThePresentSlotsWhileTheyAreBelowTheLimit() {
+        assertThat(text("max-ongoing-requests = auto", 1, 0, 49, 0, 10).reason())
+                .matches(".* so a replica takes up to 200 \\(max-auto-requests\\); it has \\d\\d? slots now");
     }
 
     @ParameterizedTest

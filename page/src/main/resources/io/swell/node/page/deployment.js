@@ -297,7 +297,7 @@ export function deployment(name) {
             { "aria-pressed": decision.at === chosen, onclick: () => choose(decision.at) },
             h("time", { datetime: decision.at }, moment(decision.at)),
             h("strong", {}, headline(decision.before, decision.after)),
-            h("span", {}, unbroken(decision.explanation.cause)),
+            h("span", {}, unbroken(decision.at === chosen ? decision.explanation.cause : decision.explanation.summary || decision.explanation.cause)),
             decision.at === chosen && h("dl", {}, ...numbers(decision).flatMap(([term, value]) => [h("dt", {}, term), h("dd", {}, value)])),
           ),
         ),

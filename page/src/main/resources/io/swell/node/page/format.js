@@ -76,5 +76,5 @@ export function plural(count, one, many = one + "s") {
  * @param {string} text
  */
 export function unbroken(text) {
-  return text.replace(/(\d) (?=(ms|s|min|h)\b)/g, "$1\u00a0");
+  return text.replace(/(\d) (?=(ms|s|min|h)\b|%)/g, "$1\u00a0");
 }

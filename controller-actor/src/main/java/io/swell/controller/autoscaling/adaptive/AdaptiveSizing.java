@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.autoscaling.WholeReplicas;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -61,6 +62,19 @@ public final class AdaptiveSizing {
 
     private static final int MOST_SAVED_BYTES = 300;
 
+    /** Why there are more replicas than the load and its reserve fill. */
+    private enum Surplus {
+        NONE(""),
+        QUEUE(", and for working off the queue"),
+        HELD(", but replicas are kept for up to 5 min");
+
+        final String words;
+
+        Surplus(String words) {
+            this.words = words;
+        }
+    }
+
     private final double promisedShare;
     private final IntUnaryOperator settingsOfFormat;
     private final Allowance allowance;
@@ -76,6 +90,7 @@ public final class AdaptiveSizing {
     private final SteadyTarget target;
     private Candidate followed;
     private boolean isLimited;
+    private Surplus surplus = Surplus.NONE;
     private double now;
     private double partAge;
     private double choiceAge;
@@ -144,7 +159,17 @@ public final class AdaptiveSizing {
         int wanted = sizing.replicas(followed.level(), interval.waitingNow(), Math.max(1, interval.replicas()));
         int cautious = target.move(Math.max(fewest, wanted), now);
         isLimited = smallReserve.limit(now) < cautious;
-        return isLimited ? smallReserve.limit(now) : cautious;
+        int replicas = isLimited ? smallReserve.limit(now) : cautious;
+        if (replicas <= Math.max(1, WholeReplicas.up(level() / sizing.slots()))) {
+            surplus = Surplus.NONE;
+        } else {
+            surplus = !isLimited && replicas == wanted ? Surplus.QUEUE : Surplus.HELD;
+        }
+        return replicas;
+    }
+
+    private double level() {
+        return isLimited ? smallReserve.slots() : followed.level();
     }
 
     /** How the promise is broken, in words; empty while it is kept, and in the first hour, which a single cold start can dominate. */
@@ -191,15 +216,20 @@ public final class AdaptiveSizing {
 
     /**
      * For example "sized for 53 concurrent requests, the peak of the last hour plus a reserve of 7; a replica starts in 12 s;
-     * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may".
+     * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may". The first clause alone accounts for the number of replicas.
      */
     public String sentence() {
-        return sentence(false);
+        return sentence(false, "");
     }
 
-    /** The same, with the load in busy replicas if its slots are no requests. */
-    public String sentence(boolean inReplicas) {
-        double level = isLimited ? smallReserve.slots() : followed.level();
+    /**
+     * The same for a policy that weighs the load or changes the result.
+     *
+     * @param inReplicas whether to give the load in busy replicas, since its slots are no requests
+     * @param change what else accounts for the number of replicas; it ends the first clause, and may be empty
+     */
+    public String sentence(boolean inReplicas, String change) {
+        double level = level();
         long reserve = Math.round(level)
                 - Math.round(isLimited ? smallReserve.load() : followed.peak().highest());
         String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
@@ -221,13 +251,22 @@ public final class AdaptiveSizing {
                         reserve > 0 ? " plus a reserve of " + reserve : "");
         return String.format(
                 Locale.ROOT,
-                "sized for %s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
-                size,
+                "sized for %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
+                size + surplus.words + change,
+                isPastPeak() ? "; the load has fallen, but fewer replicas have not yet proved safe" : "",
                 coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
                 arrivals == 0 ? 0 : 100 * late / arrivals,
                 now < MEMORY_SECONDS ? "since the start" : "in about the last hour",
                 100 * promisedShare);
+    }
+
+    /** Whether the peak of the hour keeps replicas that are twice what the load and a reserve need now. */
+    private boolean isPastPeak() {
+        return !isLimited
+                && followed.peak() == ofHour
+                && level() > sizing.slots()
+                && 2 * (forecast.expected() + forecast.usualError(forecast.expected())) < level();
     }
 
     /** State from which another instance continues, some 200 bytes: a checksum, then {@link #write}. */

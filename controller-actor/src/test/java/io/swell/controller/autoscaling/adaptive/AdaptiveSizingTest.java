@@ -2,7 +2,9 @@ package io.swell.controller.autoscaling.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +119,37 @@ class AdaptiveSizingTest {
                 .matches(
                         "sized for \\d\\d concurrent requests, the (highest forecast of the last 2 min|peak of the last hour)( plus a reserve of \\d+)?;"
                                 + " a replica starts in \\d+ s; 0\\.\\d % waited longer than slo\\.wait since the start, 1\\.0 % may");
+    }
+
+    @Test
+    void theReasonNamesReplicasThatWorkOffAQueue() {
+        Played played = new Played(WAIT, LATE, SLOTS, 1, 30, 5);
+        List<String> sentences = Stream.generate(
+                        () -> played.play(1, now -> 15).sizing.sentence())
+                .limit(20)
+                .toList();
+
+        assertThat(sentences)
+                .anyMatch(sentence -> sentence.matches("sized for [^;]*, and for working off the queue; .*"));
+    }
+
+    @Test
+    void theReasonNamesReplicasThatAreOnlyKept() {
+        Played played = new Played(WAIT, LATE, SLOTS, 7, 10, 1).play(50, now -> 1);
+
+        assertThat(played.sizing.sentence()).matches("sized for \\d [^;]*, but replicas are kept for up to 5 min; .*");
+    }
+
+    @Test
+    void theReasonSaysWhyReplicasStayAfterAPeak() {
+        Played played = new Played(WAIT, LATE, SLOTS, 8, 10, 1).play(40, now -> 30);
+        assertThat(played.sizing.sentence()).doesNotContain("has fallen");
+
+        played.play(60, now -> 1);
+
+        assertThat(played.sizing.sentence())
+                .contains("the peak of the last hour")
+                .contains("; the load has fallen, but fewer replicas have not yet proved safe; ");
     }
 
     @Test
