@@ -32,7 +32,7 @@ import java.util.Set;
 /**
  * Runs one bench and prints its results. Arguments:
  * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
- * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N]}.
+ * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
@@ -49,7 +49,8 @@ public final class BenchMain {
             "--only",
             "--minutes",
             "--data",
-            "--days");
+            "--days",
+            "--callers");
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -100,7 +101,7 @@ public final class BenchMain {
     private static int usage() {
         System.err.println(
                 "usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
-                        + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N]\n");
+                        + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
     }

@@ -14,7 +14,8 @@ import java.time.Duration;
  * @param maxReplicas most replicas a target may ask for
  * @param warmReplicas replicas that run at the start
  * @param measuredStarts replace {@code coldStart} if there are any
- * @param handles over which the requests are spread evenly; with more of them, a burst is reported later
+ * @param handles over which the requests are spread evenly; with more of them, a burst is reported later. In a simulation with nodes,
+ *     each stands for a calling process, which sees only its own requests
  * @param backend what the handlers share
  * @param cpu processors that a replica reserves; they matter for requests with a CPU time
  * @param warmUp for which code is slower in a new JVM; only simulations with nodes have JVMs
@@ -157,19 +158,7 @@ public record Conditions(
 
     /** With the processors that the deployment's replicas reserve, or with one if they reserve none. */
     public Conditions withCpuOf(DeploymentConfig config) {
-        return new Conditions(
-                slots,
-                coldStart,
-                slo,
-                minReplicas,
-                maxReplicas,
-                warmReplicas,
-                measuredStarts,
-                handles,
-                backend,
-                cpuOf(config),
-                warmUp,
-                heap);
+        return withCpu(cpuOf(config));
     }
 
     private static double cpuOf(DeploymentConfig config) {
@@ -223,6 +212,38 @@ public record Conditions(
                 cpu,
                 warmUp,
                 its);
+    }
+
+    public Conditions withHandles(int count) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                count,
+                backend,
+                cpu,
+                warmUp,
+                heap);
+    }
+
+    public Conditions withCpu(double processors) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                processors,
+                warmUp,
+                heap);
     }
 
     public double warmUpSeconds() {

@@ -2,9 +2,10 @@ package io.swell.simulator;
 
 import io.swell.shared.config.NodePoolConfig;
 import java.util.PriorityQueue;
+import java.util.function.DoubleConsumer;
 
-/** The processors that one deployment's requests get on one node. All requests that compute advance equally fast, each on one at most. */
-public final class Cores {
+/** The processors of one node. All requests that compute there advance equally fast, each on one at most, whatever their deployment. */
+public final class Cores extends Agenda.Event {
 
     /**
      * Means over some time.
@@ -16,31 +17,81 @@ public final class Cores {
     public record Use(double cpu, double waiting, double calls) {}
 
     /** @param endsAt the {@link #progress} at which it has had its CPU time */
-    record Computing(double endsAt, int request, int replica) implements Comparable<Computing> {
+    private record Computing(double endsAt, Tenant tenant, DoubleConsumer then) implements Comparable<Computing> {
         @Override
         public int compareTo(Computing other) {
             return Double.compare(endsAt, other.endsAt);
         }
     }
 
+    /** The requests of one deployment on the node, and what they use. */
+    public final class Tenant {
+
+        private int calls;
+        private int runnable;
+        private double countedAt = agenda.now();
+        private double countedProgress;
+        private double takenAt = agenda.now();
+        private double cpuSeconds;
+        private double runnableSeconds;
+        private double callSeconds;
+
+        private Tenant() {}
+
+        Cores node() {
+            return Cores.this;
+        }
+
+        /** So many more requests have a slot. */
+        void count(int more, double at) {
+            update(at);
+            calls += more;
+        }
+
+        /** @param then is told the time at which the request has had its CPU time */
+        void compute(double seconds, double at, DoubleConsumer then) {
+            update(at);
+            runnable++;
+            computing.add(new Computing(progress + seconds, this, then));
+            plan();
+        }
+
+        /** The use since the last call. */
+        public Use take(double at) {
+            update(at);
+            double seconds = Math.max(1e-9, at - takenAt);
+            Use use = new Use(
+                    cpuSeconds / seconds, Math.max(0, runnableSeconds - cpuSeconds) / seconds, callSeconds / seconds);
+            takenAt = at;
+            cpuSeconds = 0;
+            runnableSeconds = 0;
+            callSeconds = 0;
+            return use;
+        }
+
+        private void update(double at) {
+            advance(at);
+            cpuSeconds += runnable * (progress - countedProgress);
+            runnableSeconds += runnable * (at - countedAt);
+            callSeconds += calls * (at - countedAt);
+            countedAt = at;
+            countedProgress = progress;
+        }
+    }
+
+    private final Agenda agenda;
     private final PriorityQueue<Computing> computing = new PriorityQueue<>();
     private double count;
-    private int calls;
+    private double speed = 1;
     private double now;
-    private double nextAt = Double.POSITIVE_INFINITY;
 
     /** The CPU time of a request that had always computed. */
     private double progress;
 
-    private double takenAt;
-    private double cpuSeconds;
-    private double runnableSeconds;
-    private double callSeconds;
-
-    public Cores(double count, double now) {
+    public Cores(double count, Agenda agenda) {
+        super(Integer.MAX_VALUE - 1);
         this.count = count;
-        this.now = now;
-        this.takenAt = now;
+        this.agenda = agenda;
     }
 
     /** The processors of a node. If its pool declares none, no request waits for one. */
@@ -48,9 +99,8 @@ public final class Cores {
         return pool.resources().amounts().getOrDefault("cpu", (double) Integer.MAX_VALUE);
     }
 
-    /** When the next request has had its CPU time. */
-    double nextAt() {
-        return nextAt;
+    public Tenant newTenant() {
+        return new Tenant();
     }
 
     void resize(double processors, double at) {
@@ -59,54 +109,26 @@ public final class Cores {
         plan();
     }
 
-    void begin(int request, int replica, double seconds, double at) {
-        advance(at);
-        calls++;
-        computing.add(new Computing(progress + seconds, request, replica));
-        plan();
-    }
-
-    /** Removes the request of {@link #nextAt}, which keeps its slot until {@link #ended}. */
-    Computing poll() {
-        advance(nextAt);
+    @Override
+    void happen(double at) {
         Computing done = computing.remove();
+        done.tenant().update(at);
+        done.tenant().runnable--;
         plan();
-        return done;
-    }
-
-    void ended(double at) {
-        advance(at);
-        calls--;
-    }
-
-    /** The use since the last call. */
-    public Use take(double at) {
-        advance(at);
-        double seconds = Math.max(1e-9, at - takenAt);
-        Use use = new Use(cpuSeconds / seconds, (runnableSeconds - cpuSeconds) / seconds, callSeconds / seconds);
-        takenAt = at;
-        cpuSeconds = 0;
-        runnableSeconds = 0;
-        callSeconds = 0;
-        return use;
-    }
-
-    private double speed() {
-        return computing.size() <= count ? 1 : count / computing.size();
+        done.then().accept(at);
     }
 
     private void advance(double to) {
-        double seconds = to - now;
+        progress += (to - now) * speed;
         now = to;
-        progress += seconds * speed();
-        cpuSeconds += seconds * Math.min(count, computing.size());
-        runnableSeconds += seconds * computing.size();
-        callSeconds += seconds * calls;
     }
 
     private void plan() {
-        nextAt = computing.isEmpty()
-                ? Double.POSITIVE_INFINITY
-                : now + Math.max(0, computing.element().endsAt() - progress) / speed();
+        speed = computing.size() <= count ? 1 : count / computing.size();
+        agenda.set(
+                this,
+                computing.isEmpty()
+                        ? Agenda.NEVER
+                        : now + Math.max(0, computing.element().endsAt() - progress) / speed);
     }
 }

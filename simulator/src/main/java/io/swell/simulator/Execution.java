@@ -5,115 +5,181 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates the requests of one deployment that have a slot. Each computes on its node's {@link Cores}, and then waits, perhaps at a {@link Backend}. */
+/**
+ * Simulates the requests of one deployment that have a slot. Each computes on its node's {@link Cores} at a random point of its time,
+ * and waits before and after. If they all computed first, a node's CPU queue would tell a router more than it does in a real service.
+ * A request that needs a {@link Backend} does compute first, so that it takes its place there only once.
+ */
 final class Execution {
 
     /** How many times slower code is at the start of its warm-up. The factor then falls exponentially to 1. */
     private static final double COLD = 5;
 
+    /** Above the rounding errors of a week's times, in seconds. */
+    private static final double INSTANT = 1e-6;
+
     /** Where a replica's requests run, and from when on at full speed. */
-    private record Site(Cores cores, Backend.Places backend, double warmAt) {}
+    private record Site(Cores.Tenant cores, Backend.Places backend, double warmAt) {}
+
+    /** A request with a slot. It is due when one of its waits ends. */
+    final class Call extends Agenda.Event implements DoubleConsumer {
+
+        final int request;
+        final int replica;
+        final int caller;
+
+        /** The seconds that it has lost in its slot: waiting for a CPU or a backend, or to cold code. */
+        double lost;
+
+        /** Of those, for a CPU. */
+        double waitedForCpu;
+
+        private final Site site;
+
+        /** Still to be computed, in seconds. */
+        private double cpu;
+
+        private double computesFrom;
+        private double waitsAfter;
+
+        private Call(int request, int replica, int caller) {
+            super(replica);
+            this.request = request;
+            this.replica = replica;
+            this.caller = caller;
+            this.site = site(replica);
+        }
+
+        private void begin(double now) {
+            double cold = cold(site, now);
+            double service = trace.service(request);
+            site.cores().count(1, now);
+            if (!trace.hasCpu()) {
+                lost = cold * service;
+                agenda.set(this, site.backend().serve(now, (1 + cold) * service));
+                return;
+            }
+            double warm = trace.cpu(request);
+            double waitsBefore = now < backend.untilSeconds() ? 0 : random.nextDouble() * (service - warm);
+            lost = cold * warm;
+            cpu = warm + lost;
+            waitsAfter = service - warm - waitsBefore;
+            if (cpu == 0) {
+                agenda.set(this, now + waitsBefore + waitAtBackend(now));
+            } else if (waitsBefore < INSTANT) {
+                compute(now);
+            } else {
+                agenda.set(this, now + waitsBefore);
+            }
+        }
+
+        @Override
+        void happen(double now) {
+            agenda.set(this, Agenda.NEVER);
+            if (cpu > 0) {
+                compute(now);
+            } else {
+                end(now);
+            }
+        }
+
+        private void compute(double now) {
+            computesFrom = now;
+            site.cores().compute(cpu, now, this);
+        }
+
+        /** It has had its CPU time. */
+        @Override
+        public void accept(double now) {
+            double waited = now - computesFrom - cpu;
+            waitedForCpu = waited < INSTANT ? 0 : waited;
+            lost += waitedForCpu;
+            cpuSeconds += cpu;
+            cpu = 0;
+            double rest = waitAtBackend(now);
+            if (rest < INSTANT) {
+                end(now);
+            } else {
+                agenda.set(this, now + rest);
+            }
+        }
+
+        private double waitAtBackend(double now) {
+            double seconds = site.backend().serve(now, waitsAfter) - now;
+            lost += seconds - waitsAfter < INSTANT ? 0 : seconds - waitsAfter;
+            return seconds;
+        }
+
+        private void end(double now) {
+            site.cores().count(-1, now);
+            ended.accept(this);
+        }
+    }
 
     private final Trace trace;
     private final Backend backend;
-    private final double[] waits;
     private final double warmUpSeconds;
-    private final DepartureHeap departures = new DepartureHeap();
+    private final Agenda agenda;
+    private final Consumer<Call> ended;
     private final Map<Object, Backend.Places> places = new HashMap<>();
+
+    /** Requests begin in the order of their arrival, so each computes at the same point in all fleets that are compared. */
+    private final SplittableRandom random = new SplittableRandom(0);
 
     /** By the number of the replica; null for one that never ran. */
     private final List<@Nullable Site> sites = new ArrayList<>();
 
-    /** Those on which a request computes. */
-    private final List<Cores> active = new ArrayList<>();
-
-    private @Nullable Cores next;
+    private double allWarmAt;
     private double cpuSeconds;
 
-    /** @param waits of the requests; what they lose in their slot, to other requests or to cold code, is added */
-    Execution(Trace trace, Conditions conditions, double[] waits) {
+    Execution(Trace trace, Conditions conditions, Agenda agenda, Consumer<Call> ended) {
         this.trace = trace;
         this.backend = conditions.backend();
         this.warmUpSeconds = conditions.warmUpSeconds();
-        this.waits = waits;
+        this.agenda = agenda;
+        this.ended = ended;
     }
 
-    void place(int replica, Cores node, double warmAt) {
+    void place(int replica, Cores.Tenant cores, double warmAt) {
         Object owner =
                 switch (backend.scope()) {
                     case CLUSTER -> this;
-                    case NODE -> node;
+                    case NODE -> cores.node();
                     case REPLICA -> replica;
                 };
         while (sites.size() <= replica) {
             sites.add(null);
         }
-        sites.set(replica, new Site(node, places.computeIfAbsent(owner, first -> backend.places()), warmAt));
+        sites.set(replica, new Site(cores, places.computeIfAbsent(owner, first -> backend.places()), warmAt));
+        allWarmAt = Math.max(allWarmAt, warmAt);
     }
 
     private Site site(int replica) {
         return Objects.requireNonNull(sites.get(replica));
     }
 
-    void begin(int request, int replica, double now) {
-        Site site = site(replica);
-        double cold = now < site.warmAt() ? Math.pow(COLD, (site.warmAt() - now) / warmUpSeconds) - 1 : 0;
-        if (!trace.hasCpu()) {
-            waits[request] += cold * trace.service(request);
-            departures.add(site.backend().serve(now, (1 + cold) * trace.service(request)), replica);
-            return;
-        }
-        if (site.cores().nextAt() == Double.POSITIVE_INFINITY) {
-            active.add(site.cores());
-        }
-        waits[request] -= now + trace.service(request); // its end is added when that is known
-        site.cores().begin(request, replica, (1 + cold) * trace.cpu(request), now);
-        cpuSeconds += cold * trace.cpu(request);
-        findNext();
+    void begin(int request, int replica, int caller, double now) {
+        new Call(request, replica, caller).begin(now);
     }
 
-    void resize(Cores node, double processors, double now) {
-        node.resize(processors, now);
-        findNext();
+    boolean hasColdCode(double now) {
+        return now < allWarmAt;
     }
 
-    private void findNext() {
-        Cores first = null;
-        for (int i = 0; i < active.size(); i++) {
-            first = first == null || active.get(i).nextAt() < first.nextAt() ? active.get(i) : first;
-        }
-        next = first;
+    /** How many times as long a request takes at that replica as at a warm one. */
+    double slowness(int request, int replica, double now) {
+        double affected = trace.hasCpu() ? trace.cpu(request) / Math.max(INSTANT, trace.service(request)) : 1;
+        return 1 + cold(site(replica), now) * affected;
     }
 
-    /** When a request next ends, or ends its computing. */
-    double nextAt() {
-        return next == null ? departures.nextAt() : Math.min(next.nextAt(), departures.nextAt());
-    }
-
-    /** Carries out what is due, and returns the replica whose request has ended; -1 if none has. */
-    int step(double now) {
-        Cores due = next;
-        if (due == null || departures.nextAt() <= due.nextAt()) {
-            int replica = departures.poll();
-            if (trace.hasCpu()) {
-                site(replica).cores().ended(now);
-            }
-            return replica;
-        }
-        Cores.Computing done = due.poll();
-        if (due.nextAt() == Double.POSITIVE_INFINITY) {
-            active.remove(due);
-        }
-        findNext();
-        double cpu = trace.cpu(done.request());
-        double end = site(done.replica()).backend().serve(now, trace.service(done.request()) - cpu);
-        cpuSeconds += cpu;
-        double lost = waits[done.request()] + end;
-        waits[done.request()] = lost < 1e-6 ? 0 : lost; // above the rounding errors
-        departures.add(end, done.replica());
-        return -1;
+    /** What cold code adds to a time, as a multiple of it. */
+    private double cold(Site site, double now) {
+        return now < site.warmAt() ? Math.pow(COLD, (site.warmAt() - now) / warmUpSeconds) - 1 : 0;
     }
 
     /** CPU time of the requests that have had all of theirs. */

@@ -29,6 +29,9 @@ public interface Scaler {
     /** The request that waited longest has got a slot. */
     default void started(double now, double waited) {}
 
+    /** A request that is about to end has waited for a CPU, in its slot. Waits are in seconds. */
+    default void waitedForCpu(double now, double forSlot, double forCpu) {}
+
     /** A request has ended. */
     default void ended(double now) {}
 

@@ -1,11 +1,9 @@
 package io.swell.simulator;
 
-import java.util.Arrays;
-
 /**
  * The replicas of one deployment and the requests they work on. A replica starts for some time after it was requested, then
- * runs; a removed one drains until its last request has ended. A request uses one slot of the running replica with the
- * fewest busy ones, or the oldest of them, for its whole service time, and while it waits for a CPU or a {@link Backend}.
+ * runs; a removed one drains until its last request has ended. A request uses one slot of the replica that its
+ * {@link Routing} chooses, for its whole service time, and while it waits for a CPU or a {@link Backend}.
  * Requests without a free slot wait in one queue.
  *
  * <p>A {@link Scaler} may read all of it. Means are differences of the integrals, divided by time.
@@ -20,16 +18,20 @@ public final class SimulatedPool {
     private final StartingReplicas starting = new StartingReplicas();
 
     private final ReplicaLedger ledger = new ReplicaLedger();
+    private final Agenda agenda;
     private final Execution execution;
+    private final Router router;
+    private final double sloSeconds;
 
     /** Replicas without a node share the processors that they reserve together. */
-    private final Cores reserved = new Cores(1, 0);
+    private final Cores.Tenant reserved;
 
     private final Witness witness;
     /** Of a request that has not started, when it arrived. */
     private final double[] waits;
 
     private Scaler scaler = new FixedSize();
+    private Runnable afterEnd = () -> {};
     private int slots;
     private int nextReplica;
     private int target;
@@ -38,11 +40,15 @@ public final class SimulatedPool {
     private int started;
     private int busy;
     private int changes;
+    private int late;
     private double now;
     private double ongoing;
     private double busyTime;
 
-    SimulatedPool(Trace trace, Conditions conditions, Witness witness) {
+    SimulatedPool(Trace trace, Conditions conditions, Routing routing, Agenda agenda, Witness witness) {
+        this.agenda = agenda;
+        this.reserved = new Cores(1, agenda).newTenant();
+        this.sloSeconds = conditions.sloSeconds();
         this.trace = trace;
         this.slots = conditions.slots();
         this.coldStart = conditions.coldStartSeconds();
@@ -50,7 +56,8 @@ public final class SimulatedPool {
         this.cpuPerReplica = conditions.cpu();
         this.witness = witness;
         this.waits = new double[trace.size()];
-        this.execution = new Execution(trace, conditions, waits);
+        this.execution = new Execution(trace, conditions, agenda, this::ended);
+        this.router = new Router(routing, conditions.handles(), running, execution);
         this.target = conditions.warmReplicas();
         for (int i = 0; i < target; i++) {
             execution.place(nextReplica, reserved, 0);
@@ -113,10 +120,6 @@ public final class SimulatedPool {
         return Math.max(1, Math.ceil(Math.max(trace.seenProcessors(), cpuPerReplica * (running.size() + draining))));
     }
 
-    void resize(Cores node, double processors) {
-        execution.resize(node, processors, now);
-    }
-
     /** Requests that wait. */
     public int queued() {
         return arrived - started;
@@ -147,16 +150,17 @@ public final class SimulatedPool {
         scaler = decider;
     }
 
+    /** Sets what is run whenever a request has ended. */
+    void afterEnd(Runnable action) {
+        afterEnd = action;
+    }
+
     boolean isDone() {
         return started == waits.length && busy == 0 && now >= trace.horizon();
     }
 
     double nextHorizon() {
         return now < trace.horizon() ? trace.horizon() : Double.POSITIVE_INFINITY;
-    }
-
-    double nextDeparture() {
-        return execution.nextAt();
     }
 
     double nextReady() {
@@ -175,13 +179,16 @@ public final class SimulatedPool {
         now = to;
     }
 
-    void depart() {
-        int replica = execution.step(now);
-        if (replica < 0) {
-            return;
-        }
-        running.release(replica);
+    private void ended(Execution.Call call) {
+        advance(agenda.now());
+        int replica = call.replica;
+        router.ended(call);
         busy--;
+        if (call.waitedForCpu > 0) {
+            scaler.waitedForCpu(now, waits[call.request], call.waitedForCpu);
+        }
+        waits[call.request] += call.lost;
+        late += waits[call.request] > sloSeconds ? 1 : 0;
         scaler.ended(now);
         if (running.isRunning(replica)) {
             assign();
@@ -189,23 +196,24 @@ public final class SimulatedPool {
             draining--;
             noteProvisioned();
         }
+        afterEnd.run();
     }
 
     void ready() {
         run(starting.pollOldest(), reserved, 0);
     }
 
-    private void run(int replica, Cores node, double warmAt) {
+    private void run(int replica, Cores.Tenant node, double warmAt) {
         execution.place(replica, node, warmAt);
         running.add(replica);
-        resize(reserved, processors());
+        reserved.node().resize(processors(), now);
         changes++;
         scaler.runningChanged(now);
         assign();
     }
 
     /** Adds a replica that was started elsewhere, and returns its number. */
-    int addRunning(Cores node, double warmAt) {
+    int addRunning(Cores.Tenant node, double warmAt) {
         int replica = nextReplica++;
         run(replica, node, warmAt);
         noteProvisioned();
@@ -270,37 +278,37 @@ public final class SimulatedPool {
 
     /** Assigns waiting requests to free slots. */
     private void assign() {
-        while (started < arrived && running.size() > 0) {
-            int replica = running.leastBusy();
-            if (running.busy(replica) >= slots) {
-                return;
-            }
+        while (started < arrived && running.size() > 0 && running.busy(running.leastBusy()) < slots) {
             int request = started++;
             busy++;
-            running.occupy(replica);
             waits[request] = now - waits[request];
             scaler.started(now, waits[request]);
-            execution.begin(request, replica, now);
+            router.send(request, slots, now);
         }
     }
 
     private void noteProvisioned() {
         changes++;
-        resize(reserved, processors());
+        reserved.node().resize(processors(), now);
         int provisioned = running.size() + starting.size() + draining;
         ledger.provisioned(provisioned, now);
         witness.provisioned(now, provisioned);
     }
 
-    /** How many requests waited longer, once all have ended. */
-    public long waitedLongerThan(double seconds) {
-        return Arrays.stream(waits).filter(wait -> wait > seconds).count();
+    /** Requests that have ended, and were late. */
+    public int late() {
+        return late;
+    }
+
+    /** Requests that have not got a slot, including those that have not arrived. */
+    public int unstarted() {
+        return waits.length - started;
     }
 
     /** Ends the run and returns its result. */
-    Outcome outcome(String policy, double slo) {
+    Outcome outcome(String policy) {
         ledger.close(now);
         witness.ended(now, waits);
-        return Outcome.of(policy, slo, new WaitQuantiles(waits), waits.length, ledger);
+        return Outcome.of(policy, sloSeconds, new WaitQuantiles(waits), waits.length, ledger);
     }
 }

@@ -10,11 +10,12 @@ public final class Simulation {
 
     private final Conditions conditions;
     private final Scaler scaler;
+    private final Agenda agenda = new Agenda();
     private final SimulatedPool pool;
 
     private Simulation(Trace trace, Conditions conditions, Function<SimulatedPool, Scaler> decider, Witness witness) {
         this.conditions = conditions;
-        this.pool = new SimulatedPool(trace, conditions, witness);
+        this.pool = new SimulatedPool(trace, conditions, Routing.LEAST_BUSY, agenda, witness);
         this.scaler = decider.apply(pool);
         pool.tell(scaler);
     }
@@ -37,11 +38,11 @@ public final class Simulation {
         while (!simulation.pool.isDone()) {
             simulation.step();
         }
-        return simulation.pool.outcome(policy, conditions.sloSeconds());
+        return simulation.pool.outcome(policy);
     }
 
     private void step() {
-        double departure = pool.nextDeparture();
+        double departure = agenda.nextAt();
         double ready = pool.nextReady();
         double arrival = pool.nextArrival();
         double decision = scaler.dueAt();
@@ -51,7 +52,7 @@ public final class Simulation {
         }
         pool.advance(now);
         if (now == departure) {
-            pool.depart();
+            agenda.step();
         } else if (now == ready) {
             pool.ready();
         } else if (now == arrival) {

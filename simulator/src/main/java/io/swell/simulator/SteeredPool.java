@@ -3,75 +3,59 @@ package io.swell.simulator;
 /** Simulates the requests of one deployment whose replicas the caller starts and drains one by one. It begins without replicas. */
 public final class SteeredPool {
 
+    private final Agenda agenda;
     private final SimulatedPool pool;
-    private final double sloSeconds;
-    /** The pool's own clock stands at its latest event: most calls find nothing to play. */
-    private double now;
 
-    private double nextEvent;
-
-    /** @param listener is told of each request, and never asked to decide */
-    public SteeredPool(Trace trace, Conditions conditions, Scaler listener) {
-        this.pool = new SimulatedPool(trace, conditions.withWarmReplicas(0), Witness.NOBODY);
-        this.sloSeconds = conditions.sloSeconds();
-        pool.tell(listener);
-        findNextEvent();
-    }
-
-    /** Plays all arrivals and departures up to that time. */
-    public void playUntil(double seconds) {
-        now = seconds;
-        while (nextEvent <= seconds) {
-            pool.advance(nextEvent);
-            if (nextEvent == pool.nextDeparture()) {
-                pool.depart();
-            } else {
-                pool.arrive();
-            }
-            findNextEvent();
+    /** At one instant, requests end before others arrive. */
+    private final Agenda.Event arrival = new Agenda.Event(Integer.MAX_VALUE) {
+        @Override
+        void happen(double now) {
+            state().arrive();
+            awaitArrival();
         }
+    };
+
+    /**
+     * @param agenda plays the requests
+     * @param listener is told of each request, and never asked to decide
+     */
+    public SteeredPool(Trace trace, Conditions conditions, Routing routing, Agenda agenda, Scaler listener) {
+        this.agenda = agenda;
+        this.pool = new SimulatedPool(trace, conditions.withWarmReplicas(0), routing, agenda, Witness.NOBODY);
+        pool.tell(listener);
+        if (trace.callers() < trace.size()) {
+            pool.afterEnd(this::awaitArrival);
+        }
+        awaitArrival();
     }
 
-    private void findNextEvent() {
-        nextEvent = Math.min(pool.nextDeparture(), pool.nextArrival());
+    private void awaitArrival() {
+        agenda.set(arrival, pool.nextArrival());
     }
 
     /** A replica begins to take requests, at full speed from {@code warmAt} on. Returns its number. */
-    public int add(Cores node, double warmAt) {
-        pool.advance(now);
-        int replica = pool.addRunning(node, warmAt);
-        findNextEvent();
-        return replica;
+    public int add(Cores.Tenant node, double warmAt) {
+        return state().addRunning(node, warmAt);
     }
 
     /** A replica takes no more requests, and finishes those that it has. */
     public void drain(int replica) {
-        pool.advance(now);
-        pool.drain(replica);
+        state().drain(replica);
     }
 
     /** Gives each replica so many slots from now on. */
     public void setSlots(int each) {
-        pool.advance(now);
-        pool.setSlots(each);
-        findNextEvent();
-    }
-
-    /** Sets the processors that its requests get on a node. */
-    public void resize(Cores node, double processors) {
-        pool.advance(now);
-        pool.resize(node, processors);
-        findNextEvent();
+        state().setSlots(each);
     }
 
     /** The time that was played, in seconds. */
     public double now() {
-        return now;
+        return agenda.now();
     }
 
     /** Its state at that time, for reading. */
     public SimulatedPool state() {
-        pool.advance(now);
+        pool.advance(agenda.now());
         return pool;
     }
 
@@ -92,13 +76,11 @@ public final class SteeredPool {
 
     /** Whether all requests have ended. */
     public boolean isDone() {
-        pool.advance(now);
-        return pool.isDone();
+        return state().isDone();
     }
 
     /** Ends the run, which must have had a request. Its replica-seconds leave out starts, and it has no scale events. */
     public Outcome outcome(String name) {
-        pool.advance(now);
-        return pool.outcome(name, sloSeconds);
+        return state().outcome(name);
     }
 }

@@ -6,54 +6,92 @@ import io.swell.bench.BenchMain;
 import io.swell.bench.BenchReport;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.cost.FleetCost;
-import io.swell.simulator.swell.ClusterOutcome;
+import io.swell.simulator.cost.OtherFleets;
 import io.swell.simulator.swell.ClusterSimulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Simulates public loads with the README's settings, as {@code swell simulate --node-start} does, and prints Markdown tables. */
 public final class Costs implements Bench {
 
-    /** @param rate mean of all its services together, per second */
-    private record Load(String title, String file, double rate, boolean inSteps) {}
+    /**
+     * @param name for {@code --only}
+     * @param rate mean of all its services together, per second
+     * @param replicas the fewest of each service
+     */
+    private record Load(String name, String title, String file, double rate, int replicas) {
 
-    /** The mean seconds for which a call computes and waits. */
-    private record Code(String name, double computes, double waits) {}
+        /** Whether a rate holds for its whole window, since the load does change suddenly. */
+        boolean isInSteps() {
+            return file.equals("office");
+        }
+    }
 
-    /** @param fleets in the order of {@link #FLEETS} */
-    private record Row(Load load, Code code, List<FleetCost> fleets) {}
+    /**
+     * The mean seconds for which a call computes and waits.
+     *
+     * @param calls so many times the load's rate
+     */
+    private record Code(String name, double computes, double waits, int calls) {}
+
+    /** A column of the table, and its name for {@code --only}. */
+    private enum Fleet {
+        SWELL("swell", "Swell"),
+        FIXED("fixed", "smallest fixed fleet"),
+        HPA("hpa", "HPA at 70 %"),
+        TUNED("tuned", "Kubernetes, tuned"),
+        QUICK_PODS("quick-pods", "HPA, pods in 2 s");
+
+        final String key;
+        final String title;
+
+        Fleet(String key, String title) {
+            this.key = key;
+            this.title = title;
+        }
+    }
+
+    private record Row(Load load, Code code, Map<Fleet, FleetCost> fleets) {
+
+        FleetCost of(Fleet fleet) {
+            return Objects.requireNonNull(fleets.get(fleet));
+        }
+    }
 
     private static final List<Load> LOADS = List.of(
-            new Load("World Cup", "flash", 30, false),
-            new Load("daily rhythm", "daily", 30, false),
-            new Load("daily rhythm at 30 %", "daily", 9, false),
-            new Load("daily rhythm at 15 %", "daily", 4.5, false),
-            new Load("office hours", "office", 30, true),
-            new Load("43 services", "many", 30, false),
-            new Load("Twitter", "twitter", 30, false));
+            new Load("flash", "World Cup", "flash", 30, 1),
+            new Load("daily", "daily rhythm", "daily", 30, 1),
+            new Load("daily-30", "daily rhythm at 30 %", "daily", 9, 1),
+            new Load("daily-15", "daily rhythm at 15 %", "daily", 4.5, 1),
+            new Load("daily-15-two", "the same, two replicas", "daily", 4.5, 2),
+            new Load("twitter", "Twitter", "twitter", 30, 1),
+            new Load("office", "office hours", "office", 30, 1),
+            new Load("many", "43 services", "many", 30, 1),
+            new Load("many-two", "the same, two replicas each", "many", 30, 2));
 
-    private static final List<Code> CODES =
-            List.of(new Code("waiting", 0.2, 10), new Code("mixed", 0.4, 1.6), new Code("computing", 0.4, 0));
-
-    private static final List<String> FLEETS =
-            List.of("Swell", "smallest fixed fleet", "HPA at 70 %", "Kubernetes, tuned", "HPA, pods in 2 s");
+    private static final List<Code> CODES = List.of(
+            new Code("waiting", 0.2, 10, 1),
+            new Code("mixed", 0.4, 1.6, 1),
+            new Code("short", 0.1, 0.4, 4),
+            new Code("computing", 0.4, 0, 1));
 
     private static final Duration REPLICA_START = Duration.ofSeconds(2);
     private static final Duration WARM_UP = Duration.ofSeconds(30);
@@ -63,7 +101,7 @@ public final class Costs implements Bench {
 
     @Override
     public String question() {
-        return "what does Swell cost on public loads, beside a fixed fleet and Kubernetes? --data DIR [--days N]";
+        return "what does Swell cost on public loads, beside a fixed fleet and Kubernetes? --data DIR [--days N] [--callers N] [--only NAMES]";
     }
 
     @Override
@@ -73,26 +111,46 @@ public final class Costs implements Bench {
                         new BenchFailure("--data must name the folder of the loads; see docs/pools/cost.md#the-loads"));
         int days = call.number("--days", 1);
         BenchFailure.unless(days >= 1, "--days must be at least 1, was: " + days);
+        int callers = call.number("--callers", ClusterSimulation.USUAL_CALLERS);
+        BenchFailure.unless(callers >= 1 && callers <= 1_000, "--callers must be from 1 to 1000, was: " + callers);
+        List<String> unknown =
+                new ArrayList<>(Optional.ofNullable(call.options().get("--only"))
+                        .map(names -> List.of(names.split(",", -1)))
+                        .orElse(List.of()));
+        List<Code> codes = chosen(CODES, Code::name, unknown);
+        List<Load> loads = chosen(LOADS, Load::name, unknown);
+        List<Fleet> fleets = chosen(List.of(Fleet.values()), fleet -> fleet.key, unknown);
+        BenchFailure.unless(
+                unknown.isEmpty(),
+                "--only must name kinds of code, loads or fleets, such as mixed,many,swell; was: "
+                        + String.join(",", unknown));
         List<Row> rows = new ArrayList<>();
-        for (Code code : CODES) {
-            for (Load load : LOADS) {
-                if (call.includes(code.name()) || call.includes(load.file())) {
-                    Map<String, RateTable> services = RateTable.read(data.resolve("open/" + load.file() + ".csv.gz"));
-                    services.replaceAll((name, rates) -> rates.firstDays(days));
-                    Row row = new Row(load, code, play(load, code, services));
-                    System.err.println(line(row));
-                    rows.add(row);
-                }
+        for (Code code : codes) {
+            for (Load load : loads) {
+                Map<String, RateTable> services = RateTable.read(data.resolve("open/" + load.file() + ".csv.gz"));
+                services.replaceAll((name, rates) -> rates.firstDays(days));
+                SwellSettings settings = settings(services.keySet(), load.replicas());
+                Row row = new Row(load, code, play(settings, draw(settings, load, code, services, callers), fleets));
+                System.err.println(line(row));
+                rows.add(row);
             }
         }
-        BenchFailure.unless(!rows.isEmpty(), "--only must name a kind of code, or the file of a load");
-        return report(rows);
+        return report(rows, fleets);
     }
 
-    private static List<FleetCost> play(Load load, Code code, Map<String, RateTable> services) {
-        double factor = load.rate()
+    /** Those whose names it removes from the list, or all if the list names none. */
+    private static <T> List<T> chosen(List<T> all, Function<T, String> name, List<String> names) {
+        List<T> named =
+                all.stream().filter(each -> names.contains(name.apply(each))).toList();
+        names.removeAll(named.stream().map(name).toList());
+        return named.isEmpty() ? all : named;
+    }
+
+    private static List<ClusterSimulation.Load> draw(
+            SwellSettings settings, Load load, Code code, Map<String, RateTable> services, int callers) {
+        double factor = code.calls()
+                * load.rate()
                 / services.values().stream().mapToDouble(RateTable::meanRate).sum();
-        SwellSettings settings = settings(services.keySet());
         SplittableRandom random = new SplittableRandom(1);
         List<ClusterSimulation.Load> played = new ArrayList<>();
         for (DeploymentConfig config : settings.deployments()) {
@@ -100,7 +158,7 @@ public final class Costs implements Bench {
             Trace.Builder calls = new Trace.Builder();
             rates.draw(
                     factor,
-                    load.inSteps(),
+                    load.isInSteps(),
                     random,
                     at -> calls.add(
                             at,
@@ -109,29 +167,49 @@ public final class Costs implements Bench {
             Trace trace = calls.size() == 0
                     ? Trace.idle()
                     : calls.build().lasting(rates.seconds()).computing(code.computes());
-            played.add(new ClusterSimulation.Load(config, trace, conditions(config, trace)));
+            played.add(new ClusterSimulation.Load(
+                    config, trace, conditions(config, trace).withHandles(callers)));
         }
-        ClusterOutcome outcome = ClusterSimulation.run(settings, played, 0.3, share -> {});
-        CostComparison costs = CostComparison.of(
-                outcome,
-                played,
-                settings.nodePools(),
-                new CostComparison.Choice(true, true, Optional.empty()),
-                share -> {});
-        List<FleetCost> fleets = new ArrayList<>(List.of(costs.swell()));
-        fleets.addAll(costs.others());
-        fleets.add(CostComparison.usualKubernetes(
-                played, settings.nodePools(), outcome.seconds(), Optional.of(REPLICA_START)));
-        return fleets;
+        return played;
+    }
+
+    private static Map<Fleet, FleetCost> play(
+            SwellSettings settings, List<ClusterSimulation.Load> loads, List<Fleet> fleets) {
+        List<NodePoolConfig> pools = settings.nodePools();
+        double seconds = ClusterSimulation.seconds(loads);
+        OtherFleets others = new OtherFleets(loads, pools, seconds, Optional.empty());
+        Map<Fleet, FleetCost> costs = new EnumMap<>(Fleet.class);
+        for (Fleet fleet : fleets) {
+            costs.put(
+                    fleet,
+                    switch (fleet) {
+                        case SWELL ->
+                            CostComparison.of(
+                                            ClusterSimulation.run(settings, loads, 0.3, share -> {}),
+                                            loads,
+                                            pools,
+                                            new CostComparison.Choice(false, false, Optional.empty()),
+                                            share -> {})
+                                    .swell();
+                        case FIXED -> others.fixed();
+                        case HPA -> others.usualKubernetes();
+                        case TUNED -> others.tunedKubernetes(share -> {});
+                        case QUICK_PODS ->
+                            new OtherFleets(loads, pools, seconds, Optional.of(REPLICA_START)).usualKubernetes();
+                    });
+        }
+        return costs;
     }
 
     /** The README's, with bounds that do not limit. */
-    private static SwellSettings settings(Collection<String> services) {
+    private static SwellSettings settings(Collection<String> services, int replicas) {
         String text =
                 """
                 swell.node-pools.general { resources.cpu = 4, max-nodes = 500, start-time = 60s }
                 swell.deployment-defaults { max-ongoing-requests = auto, autoscaling { max-replicas = 1000, slo.wait = 500ms } }
+                swell.deployment-defaults.autoscaling.min-replicas = %d
                 """
+                                .formatted(replicas)
                         + services.stream()
                                 .map(name -> "swell.deployments." + name + ".autoscaling {}\n")
                                 .collect(Collectors.joining());
@@ -150,45 +228,54 @@ public final class Costs implements Bench {
                 .withWarmUp(WARM_UP);
     }
 
-    private static BenchReport report(List<Row> rows) {
+    private static BenchReport report(List<Row> rows, List<Fleet> fleets) {
         BenchReport report = new BenchReport("cost")
                 .line("Node-hours (late requests)\n")
-                .line(line("code | load", FLEETS::get))
-                .line(line("--- | ---", fleet -> "--:"));
+                .line(line("code | load", fleets, fleet -> fleet.title))
+                .line(line("--- | ---", fleets, fleet -> "--:"));
         for (Row row : rows) {
             report.line(line(row));
             Map<String, Object> figures =
-                    report.variant(row.code().name() + ", " + row.load().title());
-            for (int i = 0; i < FLEETS.size(); i++) {
-                FleetCost fleet = row.fleets().get(i);
-                figures.put(
-                        FLEETS.get(i),
-                        Map.of(
-                                "setting",
-                                fleet.setting(),
-                                "nodeHours",
-                                hours(fleet),
-                                "late",
-                                fleet.total().share(),
-                                "deploymentsThatMiss",
-                                fleet.brokenPromises()));
-            }
+                    report.variant(row.code().name() + ", " + row.load().name());
+            row.fleets()
+                    .forEach((fleet, cost) -> figures.put(
+                            fleet.title,
+                            Map.of(
+                                    "setting",
+                                    cost.setting(),
+                                    "nodeHours",
+                                    hours(cost),
+                                    "late",
+                                    cost.total().share(),
+                                    "deploymentsThatMiss",
+                                    cost.brokenPromises())));
         }
-        return report.line("")
-                .line(line("over all " + rows.size(), FLEETS::get))
-                .line(line("---", fleet -> "---"))
-                .line(line("Swell's node time", fleet -> fleet == 0 ? "" : relativeCost(rows, fleet)))
-                .line(line("late requests", fleet -> late(rows, fleet)));
+        report.line("")
+                .line(line("over all " + rows.size(), fleets, fleet -> fleet.title))
+                .line(line("---", fleets, fleet -> "---"));
+        if (fleets.contains(Fleet.SWELL)) {
+            report.line(
+                    line("Swell's node time", fleets, fleet -> fleet == Fleet.SWELL ? "" : relativeCost(rows, fleet)));
+        }
+        return report.line(line("late requests", fleets, fleet -> late(rows, fleet)))
+                .line(line("services that miss their own goal", fleets, fleet -> missing(rows, fleet)));
     }
 
-    private static String relativeCost(List<Row> rows, int fleet) {
+    private static String missing(List<Row> rows, Fleet fleet) {
+        long served = rows.stream()
+                .flatMap(row -> row.of(fleet).deployments().values().stream())
+                .filter(service -> service.requests() > 0)
+                .count();
+        return rows.stream().mapToInt(row -> row.of(fleet).brokenPromises()).sum() + " of " + served;
+    }
+
+    private static String relativeCost(List<Row> rows, Fleet fleet) {
         double[] ratios = rows.stream()
-                .mapToDouble(
-                        row -> hours(row.fleets().get(0)) / hours(row.fleets().get(fleet)))
+                .mapToDouble(row -> hours(row.of(Fleet.SWELL)) / hours(row.of(fleet)))
                 .sorted()
                 .toArray();
         return change(ratios[0]) + " to " + change(ratios[ratios.length - 1]) + "; median "
-                + change(ratios[ratios.length / 2]);
+                + change((ratios[(ratios.length - 1) / 2] + ratios[ratios.length / 2]) / 2);
     }
 
     private static String change(double ratio) {
@@ -196,20 +283,20 @@ public final class Costs implements Bench {
         return percent == 0 ? "the same" : percent + (ratio < 1 ? " % less" : " % more");
     }
 
-    private static String late(List<Row> rows, int fleet) {
+    private static String late(List<Row> rows, Fleet fleet) {
         DoubleSummaryStatistics percent = rows.stream()
-                .mapToDouble(row -> 100 * row.fleets().get(fleet).total().share())
+                .mapToDouble(row -> 100 * row.of(fleet).total().share())
                 .summaryStatistics();
         long missed = rows.stream()
-                .filter(row -> !row.fleets().get(fleet).total().keepsPromise())
+                .filter(row -> !row.of(fleet).total().keepsPromise())
                 .count();
         return String.format(
                 Locale.ROOT, "%.1f to %.1f %%; above 1 %% in %d", percent.getMin(), percent.getMax(), missed);
     }
 
     private static String line(Row row) {
-        return line(row.code().name() + " | " + row.load().title(), i -> {
-            FleetCost fleet = row.fleets().get(i);
+        return line(row.code().name() + " | " + row.load().title(), row.fleets().keySet(), column -> {
+            FleetCost fleet = row.of(column);
             return String.format(
                     Locale.ROOT,
                     "%,.0f (%.2f %%)",
@@ -218,10 +305,8 @@ public final class Costs implements Bench {
         });
     }
 
-    private static String line(String head, IntFunction<String> ofFleet) {
-        return IntStream.range(0, FLEETS.size())
-                .mapToObj(ofFleet)
-                .collect(Collectors.joining(" | ", "| " + head + " | ", " |"));
+    private static String line(String head, Collection<Fleet> fleets, Function<Fleet, String> cell) {
+        return fleets.stream().map(cell).collect(Collectors.joining(" | ", "| " + head + " | ", " |"));
     }
 
     private static double hours(FleetCost fleet) {

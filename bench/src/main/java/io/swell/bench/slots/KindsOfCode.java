@@ -11,8 +11,8 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Trace;
-import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.cost.FleetCost;
+import io.swell.simulator.cost.OtherFleets;
 import io.swell.simulator.swell.ClusterOutcome;
 import io.swell.simulator.swell.ClusterSimulation;
 import java.io.IOException;
@@ -103,8 +103,9 @@ public final class KindsOfCode implements Bench {
 
     private static Result hpa(KindOfCode kind, Trace trace) {
         SwellSettings settings = settings("auto");
-        FleetCost cost = CostComparison.usualKubernetes(
-                load(kind, trace, settings), settings.nodePools(), KindOfCode.SECONDS, Optional.empty());
+        FleetCost cost = new OtherFleets(
+                        load(kind, trace, settings), settings.nodePools(), KindOfCode.SECONDS, Optional.empty())
+                .usualKubernetes();
         return new Result(cost.bill().nodeSeconds() / 3_600, 100 * cost.total().share());
     }
 

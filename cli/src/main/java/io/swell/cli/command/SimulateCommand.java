@@ -22,6 +22,7 @@ import io.swell.simulator.Heap;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.peers.Baseline;
+import io.swell.simulator.swell.ClusterSimulation;
 import io.swell.simulator.swell.ClusterSimulation.Load;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.ServiceLaw;
@@ -64,6 +65,7 @@ final class SimulateCommand extends Subcommand {
 
     private static final String KEY = "[a-z0-9-]+(\\.[a-z0-9-]+)*";
     private static final int MOST_REPLICAS = 1_000_000;
+    private static final int MOST_CALLERS = 1_000;
 
     /** Times before this one are seconds since the start of a trace. */
     private static final Instant FIRST_DATE = Instant.parse("1971-01-01T00:00:00Z");
@@ -131,6 +133,13 @@ final class SimulateCommand extends Subcommand {
             description =
                     "With --node-start: time in which code on a new node or in a new pod goes from a fifth of its speed to all of it (default: 0s).")
     private @Nullable String warmUp;
+
+    @Option(
+            names = "--callers",
+            paramLabel = "N",
+            description =
+                    "With --node-start: processes that send the requests. Each sees only its own when it chooses a replica (default: 16).")
+    private @Nullable String callers;
 
     @Option(
             names = "--heap",
@@ -227,6 +236,10 @@ final class SimulateCommand extends Subcommand {
         CpuTimes cpu = cpuTimes(flags);
         flags.require(warmUp == null || nodeStart != null, "--warm-up", "needs --node-start", "given");
         Duration warming = warmUp == null ? Duration.ZERO : flags.duration("--warm-up", warmUp);
+        flags.require(callers == null || nodeStart != null, "--callers", "needs --node-start", "given");
+        int calling = callers == null
+                ? ClusterSimulation.USUAL_CALLERS
+                : flags.wholeNumber("--callers", callers, 1, MOST_CALLERS);
         CostComparison.Choice compared = comparedFleets(flags);
         List<Contender> others = baselines.stream()
                 .filter(name -> joining.isEmpty())
@@ -256,7 +269,7 @@ final class SimulateCommand extends Subcommand {
                         .map(load -> new Load(
                                 load.deployment(),
                                 load.trace(),
-                                load.conditions().withHeap(held)))
+                                load.conditions().withHeap(held).withHandles(calling)))
                         .toList();
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }

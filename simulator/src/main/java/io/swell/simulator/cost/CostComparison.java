@@ -65,15 +65,14 @@ public record CostComparison(
             DoubleConsumer progress) {
         List<HomedLoad> loads = HomedLoad.of(played, pools);
         double seconds = outcome.seconds();
-        boolean isPriced = pools.stream().allMatch(pool -> pool.pricePerHour() > 0);
+        OtherFleets fleets = new OtherFleets(played, pools, seconds, choice.podStart());
         List<FleetCost> others = new ArrayList<>();
         if (choice.fixed()) {
-            others.add(FixedFleet.of(loads, pools, seconds));
+            others.add(fleets.fixed());
         }
         if (choice.kubernetes()) {
-            EmulatedKubernetes kubernetes = new EmulatedKubernetes(loads, pools, seconds, choice.podStart());
-            others.add(kubernetes.play(EmulatedKubernetes.USUAL));
-            others.add(kubernetes.tuned(Comparator.comparingDouble(each -> amount(each.bill(), isPriced)), progress));
+            others.add(fleets.usualKubernetes());
+            others.add(fleets.tunedKubernetes(progress));
         }
         Bill controllers = NodeShare.of(CONTROLLER, pools)
                 .map(each -> Bill.of(
@@ -90,14 +89,7 @@ public record CostComparison(
                 others,
                 work,
                 workOverTime.means(),
-                isPriced);
-    }
-
-    /** Plays the loads with an HPA at its usual target only. */
-    public static FleetCost usualKubernetes(
-            List<Load> loads, List<NodePoolConfig> pools, double seconds, Optional<Duration> podStart) {
-        return new EmulatedKubernetes(HomedLoad.of(loads, pools), pools, seconds, podStart)
-                .play(EmulatedKubernetes.USUAL);
+                fleets.isPriced());
     }
 
     private static FleetCost swell(ClusterOutcome outcome, List<Load> loads, Bill controllers) {
@@ -129,7 +121,7 @@ public record CostComparison(
         return share * trace.work();
     }
 
-    private static double amount(Bill bill, boolean isPriced) {
+    static double amount(Bill bill, boolean isPriced) {
         return isPriced ? bill.price() : bill.nodeSeconds();
     }
 

@@ -17,8 +17,8 @@ import java.util.function.DoubleConsumer;
 
 /**
  * Simulates a load on Kubernetes: a Deployment with a pod for each replica, scaled by {@link PodScaling}, on the nodes of a
- * {@link KarpenterPool}. Nodes, replicas and their bounds are those of Swell's configuration, and a pod on a new node serves as soon
- * as Swell's replica would. One setting holds for all deployments.
+ * {@link KarpenterPool}. Nodes, replicas and their bounds are those of Swell's configuration, but the pods of a small service
+ * {@linkplain HomedLoad#fittingRequest request less CPU}. A pod on a new node serves as soon as Swell's replica would. One setting holds for all deployments.
  */
 final class EmulatedKubernetes {
 
@@ -39,6 +39,7 @@ final class EmulatedKubernetes {
     private final double seconds;
     private final Optional<Duration> podStart;
     private final Map<Setting, FleetCost> played = new HashMap<>();
+    private final Map<String, Double> requests = new HashMap<>();
 
     /** @param podStart from the binding of a pod until it is ready; empty for the usual time */
     EmulatedKubernetes(List<HomedLoad> loads, List<NodePoolConfig> pools, double seconds, Optional<Duration> podStart) {
@@ -97,7 +98,12 @@ final class EmulatedKubernetes {
                     .orElse(0);
             KarpenterPool pool = new KarpenterPool(config, Math.max(0, machineStart));
             List<PodSet> sets = ofPool.stream()
-                    .map(each -> new PodSet(each, pool, setting, podStartSeconds(each)))
+                    .map(each -> new PodSet(
+                            each,
+                            requests.computeIfAbsent(each.name(), first -> each.fittingRequest(seconds)),
+                            pool,
+                            setting,
+                            podStartSeconds(each)))
                     .toList();
             bill = FleetCost.sum(bill, Bill.of(run(pool, sets, series), config.pricePerHour()));
             launched += pool.launched();

@@ -1,6 +1,8 @@
 package io.swell.simulator.cost;
 
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.simulator.Agenda;
+import io.swell.simulator.Cores;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,12 +27,14 @@ final class KarpenterPool {
     /** A machine, from its launch. */
     static final class Machine {
         final List<Pod> pods = new ArrayList<>();
+        final Cores cores;
         final double[] taken;
         final int readyAt;
         double share;
 
-        Machine(double[] taken, int readyAt) {
-            this.taken = taken;
+        Machine(NodePoolConfig pool, Agenda agenda, int readyAt) {
+            this.cores = new Cores(Cores.of(pool), agenda);
+            this.taken = NodeShare.emptyNode(pool);
             this.readyAt = readyAt;
         }
     }
@@ -53,8 +57,10 @@ final class KarpenterPool {
         }
     }
 
-    private final NodePoolConfig config;
+    /** Of the requests in all its pods. */
+    final Agenda agenda = new Agenda();
 
+    private final NodePoolConfig config;
     private final int machineStartSeconds;
     private final List<Machine> open = new ArrayList<>();
     private final List<Pod> pending = new ArrayList<>();
@@ -70,7 +76,7 @@ final class KarpenterPool {
         this.config = config;
         this.machineStartSeconds = machineStartSeconds;
         while (open.size() < config.minNodes()) {
-            open.add(new Machine(NodeShare.emptyNode(config), 0));
+            open.add(new Machine(config, agenda, 0));
         }
     }
 
@@ -177,7 +183,7 @@ final class KarpenterPool {
         List<double[]> planned = roomWithout(null);
         for (NodeShare footprint : largestFirst(pending)) {
             if (!footprint.takeFirst(planned) && nodes() < config.maxNodes()) {
-                open.add(new Machine(NodeShare.emptyNode(config), now == 0 ? 0 : now + machineStartSeconds));
+                open.add(new Machine(config, agenda, now == 0 ? 0 : now + machineStartSeconds));
                 launched += now == 0 ? 0 : 1;
                 planned.add(NodeShare.emptyNode(config));
                 footprint.take(planned.get(planned.size() - 1), 1);

@@ -1,43 +1,45 @@
 package io.swell.simulator.cost;
 
-import io.swell.shared.config.NodePoolConfig;
+import io.swell.simulator.Agenda;
 import io.swell.simulator.Backend;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Cores;
-import io.swell.simulator.Scaler;
+import io.swell.simulator.FixedSize;
+import io.swell.simulator.Routing;
 import io.swell.simulator.SimulatedPool;
 import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
- * Requests with CPU times, in pods of 200 threads. A pod has no CPU limit, and only pods of the same deployment compete for the cores of
- * a machine; both favour the pods. It also serves requests without CPU times if each pod must warm up, with the slots of a replica.
+ * Requests with CPU times, in pods of 200 threads. A pod has no CPU limit, and competes for the cores of its machine with all pods there.
+ * It also serves requests without CPU times if each pod must warm up, with the slots of a replica and one queue.
  */
-final class LoadOnCores implements ServedLoad, Scaler {
+final class LoadOnCores implements ServedLoad {
 
+    private final Agenda agenda;
     private final SteeredPool requests;
-    private final double sloSeconds;
-    private final double cores;
     private final Conditions conditions;
-    private final int capacity;
-    private final Map<Object, Cores> machines = new HashMap<>();
-    private long startedLate;
+    private final double capacity;
 
-    LoadOnCores(Trace trace, Conditions conditions, NodePoolConfig pool) {
-        this.sloSeconds = conditions.sloSeconds();
-        this.cores = Cores.of(pool);
+    /** @param requested the share of a replica's declared CPU that a pod requests */
+    LoadOnCores(Trace trace, Conditions conditions, double requested, Routing routing, Agenda agenda) {
+        this.agenda = agenda;
         this.conditions = conditions;
-        this.capacity = !trace.hasCpu()
-                ? conditions.slots()
-                : Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS);
-        this.requests = new SteeredPool(
-                trace,
-                trace.hasCpu()
-                        ? conditions.withSlots(Conditions.POD_THREADS).withBackend(inPods(conditions.backend()))
-                        : conditions,
-                this);
+        int filling = trace.hasCpu()
+                ? Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS)
+                : conditions.slots();
+        this.capacity = requested * filling;
+        this.requests = trace.hasCpu()
+                ? new SteeredPool(
+                        trace,
+                        conditions
+                                .withSlots(Conditions.POD_THREADS)
+                                .withBackend(inPods(conditions.backend()))
+                                .withCpu(requested * conditions.cpu()),
+                        routing,
+                        agenda,
+                        new FixedSize())
+                : new SteeredPool(trace, conditions, Routing.LEAST_BUSY, agenda, new FixedSize());
     }
 
     /** Each pod is a JVM, with a connection pool of its own. */
@@ -48,9 +50,9 @@ final class LoadOnCores implements ServedLoad, Scaler {
     }
 
     @Override
-    public int add(Object machine, double now) {
+    public int add(Cores machine, double now) {
         playUntil(now);
-        return requests.add(machines.computeIfAbsent(machine, first -> new Cores(cores, now)), conditions.warmAt(now));
+        return requests.add(machine.newTenant(), conditions.warmAt(now));
     }
 
     @Override
@@ -61,7 +63,7 @@ final class LoadOnCores implements ServedLoad, Scaler {
 
     @Override
     public void playUntil(double seconds) {
-        requests.playUntil(seconds);
+        agenda.playUntil(seconds);
     }
 
     @Override
@@ -76,36 +78,19 @@ final class LoadOnCores implements ServedLoad, Scaler {
     }
 
     @Override
-    public int capacity() {
+    public double capacity() {
         return capacity;
     }
 
     @Override
-    public boolean hasStartedLate(double allowed) {
-        return startedLate > allowed;
+    public boolean hasMoreLateThan(double allowed) {
+        return requests.state().late() > allowed;
     }
 
     @Override
     public long finish(double seconds) {
-        if (requests.running() == 0) {
-            add(this, seconds);
-        }
         playUntil(Double.MAX_VALUE);
-        return requests.state().waitedLongerThan(sloSeconds);
-    }
-
-    @Override
-    public void started(double now, double waited) {
-        startedLate += waited > sloSeconds ? 1 : 0;
-    }
-
-    @Override
-    public double dueAt() {
-        return Double.POSITIVE_INFINITY;
-    }
-
-    @Override
-    public int decide(double now) {
-        throw new IllegalStateException("pods are added and removed one by one");
+        SimulatedPool pods = requests.state();
+        return (long) pods.late() + pods.unstarted();
     }
 }

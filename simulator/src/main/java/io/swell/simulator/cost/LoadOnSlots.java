@@ -1,24 +1,28 @@
 package io.swell.simulator.cost;
 
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Cores;
 import io.swell.simulator.Trace;
 
-/** Requests without CPU times: busy slots stand for CPU use. */
+/** Requests without CPU times: busy slots stand for CPU use, and all pods share one queue. */
 final class LoadOnSlots implements ServedLoad {
 
     private final Trace trace;
     private final int slots;
+    private final double capacity;
     private final SlotQueue queue;
     private int pods;
 
-    LoadOnSlots(Trace trace, Conditions conditions) {
+    /** @param requested the share of a replica's declared CPU that a pod requests */
+    LoadOnSlots(Trace trace, Conditions conditions, double requested) {
+        this.capacity = requested * conditions.slots();
         this.trace = trace;
         this.slots = conditions.slots();
         this.queue = new SlotQueue(trace, conditions.sloSeconds());
     }
 
     @Override
-    public int add(Object machine, double now) {
+    public int add(Cores machine, double now) {
         resize(pods + 1, now);
         return pods;
     }
@@ -50,12 +54,12 @@ final class LoadOnSlots implements ServedLoad {
     }
 
     @Override
-    public int capacity() {
-        return slots;
+    public double capacity() {
+        return capacity;
     }
 
     @Override
-    public boolean hasStartedLate(double requests) {
+    public boolean hasMoreLateThan(double requests) {
         return queue.hasStartedLate(requests);
     }
 

@@ -17,11 +17,13 @@ public final class NodeShare {
     private static final double TOLERANCE = 1e-9;
 
     private final NodePoolConfig pool;
+    private final ResourceAmounts need;
     private final double[] shares;
     private final double largest;
 
     private NodeShare(ResourceAmounts need, NodePoolConfig pool) {
         this.pool = pool;
+        this.need = need;
         this.shares = new TreeMap<>(pool.resources().amounts())
                 .entrySet().stream()
                         .mapToDouble(offered -> need.amounts().getOrDefault(offered.getKey(), 0.0) / offered.getValue())
@@ -44,6 +46,13 @@ public final class NodeShare {
         Map<String, Double> offered = pool.resources().amounts();
         return need.amounts().keySet().stream()
                 .allMatch(name -> offered.containsKey(name) || name.equals("cpu") || name.equals("memory"));
+    }
+
+    /** On the same pool, with that share of its CPU. */
+    NodeShare withCpu(double share) {
+        Map<String, Double> amounts = new TreeMap<>(need.amounts());
+        amounts.computeIfPresent(Packing.CPU, (name, declared) -> share * declared);
+        return new NodeShare(new ResourceAmounts(amounts), pool);
     }
 
     public NodePoolConfig pool() {

@@ -5,11 +5,16 @@ import io.swell.controller.autoscaling.tracking.ScalingRules;
 import io.swell.controller.autoscaling.tracking.Tolerance;
 import io.swell.controller.autoscaling.tracking.TrackedScale;
 import io.swell.simulator.Conditions;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
-/** The HorizontalPodAutoscaler of one deployment, with its default behaviour and a metric that does not lag. */
+/** The HorizontalPodAutoscaler of one deployment, with its default behaviour. It sees each mean of 15 s two syncs after its end. */
 final class PodScaling {
 
     static final int SYNC_SECONDS = 15;
+
+    /** The kubelet collects every 10 to 15 s, and metrics-server or Prometheus asks it every 15 to 60 s. */
+    private static final int LAG_SECONDS = 30;
 
     /** KEDA's {@code cooldownPeriod}. */
     private static final int COOLDOWN_SECONDS = 300;
@@ -38,6 +43,10 @@ final class PodScaling {
         }
     }
 
+    /** The mean of a metric over all pods, and the pods that were ready. */
+    private record Sample(double mean, int ready) {}
+
+    private final Deque<Sample> onTheirWay = new ArrayDeque<>();
     private final Setting setting;
     private final Conditions bounds;
     private final ServedLoad queue;
@@ -67,8 +76,13 @@ final class PodScaling {
     int sync(int now, int pods, int ready) {
         queue.playUntil(now);
         double integral = setting.metric == Metric.UTILIZATION ? queue.usedSeconds() : queue.ongoingSeconds();
-        double mean = Math.max(0, integral - measured) / SYNC_SECONDS;
+        onTheirWay.add(new Sample(Math.max(0, integral - measured) / SYNC_SECONDS, ready));
         measured = integral;
+        if (onTheirWay.size() <= LAG_SECONDS / SYNC_SECONDS) {
+            return pods;
+        }
+        Sample seen = onTheirWay.remove();
+        double mean = seen.mean();
         usedAt = mean > 1e-6 ? now : usedAt; // above the rounding errors of the integrals
         // A minimum above one is there for availability, which the comparison must not give up.
         if (setting.metric == Metric.REQUESTS_TO_ZERO
@@ -81,9 +95,10 @@ final class PodScaling {
             scale = newScale(now, current);
         }
         double target = setting.percent / 100.0 * queue.capacity();
-        int counted = Math.max(1, ready);
+        int sampled = Math.max(1, seen.ready());
+        int counted = Math.max(1, Math.min(sampled, ready)); // a newer pod has no metric yet
         int proposed = setting.metric == Metric.UTILIZATION
-                ? Proposal.perReplica(mean / counted / target, counted, current - counted, current, Tolerance.DEFAULT)
+                ? Proposal.perReplica(mean / sampled / target, counted, current - counted, current, Tolerance.DEFAULT)
                 : Proposal.averageValue(mean, target, current, Tolerance.DEFAULT);
         return scale.decide(now * 1_000_000L, current, bounds.bounded(Math.max(1, proposed)));
     }

@@ -1,14 +1,16 @@
 package io.swell.simulator.cost;
 
+import io.swell.simulator.Routing;
 import io.swell.simulator.cost.KarpenterPool.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The pods of one Kubernetes Deployment, and the requests that they serve. */
+/** The pods of one Kubernetes Deployment, and the requests that its Service sends them. */
 final class PodSet {
 
     private final HomedLoad load;
+    private final NodeShare footprint;
     private final KarpenterPool pool;
     private final int startSeconds;
     private final ServedLoad queue;
@@ -18,17 +20,19 @@ final class PodSet {
 
     private int ready;
 
-    PodSet(HomedLoad load, KarpenterPool pool, PodScaling.Setting setting, int startSeconds) {
+    /** @param requested the share of a replica's declared CPU that a pod requests */
+    PodSet(HomedLoad load, double requested, KarpenterPool pool, PodScaling.Setting setting, int startSeconds) {
         this.load = load;
         this.pool = pool;
         this.startSeconds = startSeconds;
-        this.queue = load.servedBy(0);
+        this.footprint = load.footprint().withCpu(requested);
+        this.queue = load.served(requested, Routing.RANDOM, pool.agenda);
         this.scaling = new PodScaling(setting, load.load().conditions(), queue);
         resize(scaling.initialPods(), 0);
     }
 
     NodeShare footprint() {
-        return load.footprint();
+        return footprint;
     }
 
     /** From the binding of a pod until it is ready. */
@@ -86,7 +90,7 @@ final class PodSet {
     void started(Pod pod, int now) {
         pod.isReady = true;
         ready++;
-        pod.number = queue.add(Objects.requireNonNull(pod.machine), now);
+        pod.number = queue.add(Objects.requireNonNull(pod.machine).cores, now);
     }
 
     /** Replaces the pod, unless a disruption budget of {@code maxUnavailable: 1} forbids it. */

@@ -1,10 +1,12 @@
 package io.swell.simulator.cost;
 
+import io.swell.simulator.Cores;
+
 /** The requests of one deployment, served by pods that come and go. Times are seconds, and never go back. */
 interface ServedLoad {
 
     /** A pod becomes ready on a machine. Returns its number. */
-    int add(Object machine, double now);
+    int add(Cores machine, double now);
 
     /** A pod takes no more requests. */
     void remove(int pod, double now);
@@ -17,11 +19,11 @@ interface ServedLoad {
     /** Integral of the waiting and running requests. */
     double ongoingSeconds();
 
-    /** The concurrent requests that fill a pod. */
-    int capacity();
+    /** The concurrent requests that use all the CPU that a pod requests. */
+    double capacity();
 
     /** Whether it is certain by now that more requests than these are late. */
-    boolean hasStartedLate(double requests);
+    boolean hasMoreLateThan(double requests);
 
     /** Ends the run, at a time when all requests that still wait are late, and returns the late ones. */
     long finish(double seconds);

@@ -11,9 +11,9 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.NodesStatus.Usage;
+import io.swell.simulator.Agenda;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
-import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,13 +29,16 @@ import java.util.function.DoubleConsumer;
  */
 public final class ClusterSimulation {
 
-    /** A deployment and its requests. The cold start, the warm replicas and the SLO are taken from the conditions. */
+    /** A deployment and its requests. The cold start, the warm replicas, the callers and the SLO are taken from the conditions. */
     public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {
 
         public Load withWarmUp(Duration time) {
             return new Load(deployment, trace, conditions.withWarmUp(time));
         }
     }
+
+    /** So many calling processes that each knows little of how busy a replica is. */
+    public static final int USUAL_CALLERS = 16;
 
     private static final long TURN_MICROS = 100_000;
     private static final int TURNS_PER_SECOND = 10;
@@ -53,7 +56,7 @@ public final class ClusterSimulation {
     private final Map<String, String> troubles = new TreeMap<>();
     private final SimulatedPusher pusher;
     private final PlayedController controller;
-    private final SteeredPool[] requests;
+    private final Agenda agenda = new Agenda();
     private long turns;
 
     private ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
@@ -61,12 +64,15 @@ public final class ClusterSimulation {
         this.loads = loads;
         Map<DeploymentId, LoadMeter> meters = new LinkedHashMap<>();
         loads.forEach(load -> meters.put(load.deployment().id(), new LoadMeter(0)));
-        this.pusher = new SimulatedPusher(meters, 1, settings.metricsPusher(), phase);
+        int callers = loads.stream()
+                .mapToInt(load -> load.conditions().handles())
+                .max()
+                .orElse(1);
+        this.pusher = new SimulatedPusher(meters, callers, settings.metricsPusher(), phase);
         for (Load load : loads) {
             DeploymentId id = load.deployment().id();
-            deployments.put(id, new PlayedDeployment(load, requireNonNull(meters.get(id)), pusher));
+            deployments.put(id, new PlayedDeployment(load, requireNonNull(meters.get(id)), pusher, agenda));
         }
-        this.requests = deployments.values().stream().map(each -> each.requests).toArray(SteeredPool[]::new);
         this.controller = new PlayedController(settings, deployments, warmPlatform(), false);
         controller.autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         controller.autoscaler.wallTime(
@@ -90,9 +96,19 @@ public final class ClusterSimulation {
         return new ClusterSimulation(settings, loads, phase).play(progress);
     }
 
+    /** The length of the loads, for which nodes are counted. One of them must have a request. */
+    public static double seconds(List<Load> loads) {
+        return loads.stream()
+                .map(Load::trace)
+                .filter(trace -> trace.size() > 0)
+                .mapToDouble(trace -> Math.max(trace.horizon(), trace.arrival(trace.size() - 1)))
+                .max()
+                .orElseThrow();
+    }
+
     /** An earlier controller places the warm replicas, so that the one that is played learns nothing from starts without delay. */
     private PlayedController.Platform warmPlatform() {
-        PlayedController.Platform platform = new PlayedController.Platform();
+        PlayedController.Platform platform = new PlayedController.Platform(agenda);
         PlayedController earlier = new PlayedController(settings, deployments, platform, true);
         deployments.forEach((id, played) -> {
             int warm = played.conditions.bounded(played.conditions.warmReplicas());
@@ -112,11 +128,7 @@ public final class ClusterSimulation {
     private ClusterOutcome play(DoubleConsumer progress) {
         List<Load> requested =
                 loads.stream().filter(load -> load.trace().size() > 0).toList();
-        double end = requested.stream()
-                .map(Load::trace)
-                .mapToDouble(trace -> Math.max(trace.horizon(), trace.arrival(trace.size() - 1)))
-                .max()
-                .orElseThrow();
+        double end = seconds(loads);
         double packed = 0;
         NodeSeries nodes = new NodeSeries(end);
         while (seconds() <= end || controller.status().isEmpty()) {
@@ -149,9 +161,7 @@ public final class ClusterSimulation {
 
     private void turn() {
         double now = seconds();
-        for (SteeredPool each : requests) {
-            each.playUntil(now);
-        }
+        agenda.playUntil(now);
         if (pusher.dueAt() <= now) {
             pusher.push(now, controller.autoscaler.load());
         }

@@ -16,6 +16,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
+import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -45,8 +46,13 @@ final class PlayedController {
     static final class Platform {
         final Map<ProcessId, PlayedNode> nodes = new LinkedHashMap<>();
         final SplittableRandom random = new SplittableRandom(0);
+        final Agenda agenda;
         int nodesOrdered;
         int replicasNamed;
+
+        Platform(Agenda agenda) {
+            this.agenda = agenda;
+        }
     }
 
     final Autoscaler autoscaler;
@@ -229,8 +235,8 @@ final class PlayedController {
         } else if (command instanceof NodeCommand.Call call) {
             NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
             for (int count = ordered(pool); count < call.growTo().orElse(0); count++) {
-                PlayedNode node =
-                        new PlayedNode(pool, ++platform.nodesOrdered, after(now, pool.startTime()), maxWarmUp);
+                PlayedNode node = new PlayedNode(
+                        pool, ++platform.nodesOrdered, after(now, pool.startTime()), maxWarmUp, platform.agenda);
                 platform.nodes.put(node.process, node);
             }
             for (PlayedNode node : nodesOf(pool)) {

@@ -4,7 +4,9 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.LoadMeter;
+import io.swell.simulator.Agenda;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Routing;
 import io.swell.simulator.Scaler;
 import io.swell.simulator.SteeredPool;
 
@@ -20,7 +22,7 @@ final class PlayedDeployment implements Scaler {
     private final SimulatedPusher pusher;
     private final double sloWait;
 
-    PlayedDeployment(ClusterSimulation.Load load, LoadMeter meter, SimulatedPusher pusher) {
+    PlayedDeployment(ClusterSimulation.Load load, LoadMeter meter, SimulatedPusher pusher, Agenda agenda) {
         this.config = load.deployment();
         this.conditions = load.conditions();
         this.hasCpu = load.trace().hasCpu();
@@ -28,7 +30,7 @@ final class PlayedDeployment implements Scaler {
         this.pusher = pusher;
         this.sloWait =
                 config.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY);
-        this.requests = new SteeredPool(load.trace(), conditions, this);
+        this.requests = new SteeredPool(load.trace(), conditions, Routing.TWO_CHOICES, agenda, this);
     }
 
     /** Without CPU times there is nothing to measure, so {@code auto} keeps its first slots. */

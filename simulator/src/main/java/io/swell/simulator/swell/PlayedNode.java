@@ -10,6 +10,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,12 +65,12 @@ final class PlayedNode {
     private long reportMicros = Long.MIN_VALUE;
     private long sequence;
 
-    PlayedNode(NodePoolConfig pool, int number, long joinsMicros, Duration maxWarmUp) {
+    PlayedNode(NodePoolConfig pool, int number, long joinsMicros, Duration maxWarmUp, Agenda agenda) {
         this.maxWarmUpSeconds = maxWarmUp.toMillis() / 1e3;
         this.id = pool.name() + "-" + number;
         this.process = new ProcessId(id + ":1", number);
         this.pool = pool;
-        this.processors = new PlayedProcessors(pool);
+        this.processors = new PlayedProcessors(pool, agenda);
         this.joinsMicros = joinsMicros;
     }
 
@@ -80,6 +81,7 @@ final class PlayedNode {
             if (known == null && !isSealed) {
                 replicas.put(
                         start.replica(), new Hosted(deployment, start.template().version(), readyMicros));
+                processors.count(deployment, 1);
             }
         } else if (known != null) {
             if (known.phase == ReplicaPhase.RUNNING) {
@@ -90,6 +92,7 @@ final class PlayedNode {
                 known.drainsWithoutDeadline = drain.withoutDeadline() || deployment.config.drainAwaitsCalls();
             } else {
                 replicas.remove(order.replica());
+                processors.count(deployment, -1);
             }
         }
         isChanging = true;
@@ -98,9 +101,7 @@ final class PlayedNode {
 
     /** To be called once a second. */
     HostUse measure() {
-        return processors.measure(deployment -> (int) replicas.values().stream()
-                .filter(each -> each.deployment == deployment)
-                .count());
+        return processors.measure();
     }
 
     boolean isEnding() {

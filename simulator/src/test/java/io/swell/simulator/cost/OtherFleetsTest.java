@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Replicas have 5 slots and start in 2 s; requests are late after 1 s. */
@@ -88,14 +90,32 @@ class OtherFleetsTest {
 
     @Test
     void aPodOnANewNodeServesAsSoonAsSwellsReplicaWould() {
-        // After the cooldown there is no pod and no node. The sync at 1,005 s sees the first request, so they serve
-        // from 1,067 s.
+        // After the cooldown there is no pod and no node. The sync at 1,035 s sees the first request, so they serve
+        // from 1,097 s.
         Trace late = Traces.even(1, 200, 0.01).after(1_000.5);
         FleetCost cost =
                 new Fleet(WEB, Map.of("web", late)).kubernetes().play(new Setting(Metric.REQUESTS_TO_ZERO, 100));
 
         assertThat(nodesAt(cost, 900)).isZero();
-        assertThat(cost.total().late()).isEqualTo(66);
+        assertThat(cost.total().late()).isEqualTo(96);
+    }
+
+    @Test
+    void thePodsOfSmallServicesRequestAQuarterOfACpu() {
+        String small = POOL
+                + IntStream.range(0, 16)
+                        .mapToObj(i -> "deployments.s" + i + ".autoscaling.max-replicas = 9\n")
+                        .collect(Collectors.joining());
+        Map<String, Trace> load = Map.of("s0", Traces.even(1, 3_600, 0.1).computing(0.05));
+
+        assertThat(nodesAt(new Fleet(small, load).kubernetes().play(EmulatedKubernetes.USUAL), 1_000))
+                .isEqualTo(1);
+        assertThat(nodesAt(
+                        new Fleet(small + "deployment-defaults.autoscaling.share-when-quiet = false", load)
+                                .kubernetes()
+                                .play(EmulatedKubernetes.USUAL),
+                        1_000))
+                .isEqualTo(4);
     }
 
     @Test

@@ -274,8 +274,8 @@ class MeasuredSlotsTest {
     @Test
     void requestsShareTheCoresOfTheirNode() {
         Trace eight =
-                Trace.of(new double[8], new double[] {1, 1, 1, 1, 1, 1, 1, 1}).computing(0.25);
+                Trace.of(new double[8], new double[] {1, 1, 1, 1, 1, 1, 1, 1}).computing(1);
 
-        assertThat(onNodes("8", eight, Backend.UNLIMITED).calls().waitP50()).isCloseTo(0.25, within(1e-6));
+        assertThat(onNodes("8", eight, Backend.UNLIMITED).calls().waitP50()).isCloseTo(1, within(1e-6));
     }
 }

@@ -1,0 +1,96 @@
+package io.swell.simulator;
+
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+
+/** Chooses the replicas for the requests of one deployment, by a {@link Routing}. The time for which a refused request travels is left out. */
+final class Router {
+
+    /** As in a handle's {@code SlowStart}: a replica that is slower than this is offered fewer requests, in proportion. */
+    private static final double KEEPS_UP = 1.25;
+
+    /** Random draws before all replicas are searched. */
+    private static final int DRAWS = 4;
+
+    private static final int NONE = -1;
+
+    private final Routing routing;
+    private final int callers;
+    private final ReplicaSlots running;
+    private final Execution execution;
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    /** The running requests of each caller, replica after replica. */
+    private int[] ofCaller = new int[0];
+
+    Router(Routing routing, int callers, ReplicaSlots running, Execution execution) {
+        this.routing = routing;
+        this.callers = routing == Routing.TWO_CHOICES ? callers : 1;
+        this.running = running;
+        this.execution = execution;
+    }
+
+    /** Begins a request at one of the replicas, of which one at least has a free slot. */
+    void send(int request, int slots, double now) {
+        int caller = callers == 1 ? 0 : random.nextInt(callers);
+        int replica =
+                switch (running.size() == 1 ? Routing.LEAST_BUSY : routing) {
+                    case LEAST_BUSY -> running.leastBusy();
+                    case RANDOM -> draw(request, slots, 0, NONE, now);
+                    case TWO_CHOICES -> betterOfTwo(request, slots, caller, now);
+                };
+        if (ofCaller.length < (replica + 1) * callers) {
+            ofCaller = Arrays.copyOf(ofCaller, 2 * (replica + 1) * callers);
+        }
+        ofCaller[replica * callers + caller]++;
+        running.occupy(replica);
+        execution.begin(request, replica, caller, now);
+    }
+
+    void ended(Execution.Call call) {
+        ofCaller[call.replica * callers + call.caller]--;
+        running.release(call.replica);
+    }
+
+    private int betterOfTwo(int request, int slots, int caller, double now) {
+        double lot = execution.hasColdCode(now) ? random.nextDouble() : 0;
+        int first = draw(request, slots, lot, NONE, now);
+        if (first == NONE) {
+            lot = 0;
+            first = draw(request, slots, lot, NONE, now);
+        }
+        int second = draw(request, slots, lot, first, now);
+        return second != NONE && seenBy(caller, second) < seenBy(caller, first) ? second : first;
+    }
+
+    private int seenBy(int caller, int replica) {
+        int index = replica * callers + caller;
+        return index < ofCaller.length ? ofCaller[index] : 0;
+    }
+
+    /**
+     * Any replica with a free slot but {@code except}, each with the same probability.
+     *
+     * @param lot from 0 to 1; the higher it is, the fewer of the replicas that warm up are offered the request
+     */
+    private int draw(int request, int slots, double lot, int except, double now) {
+        IntPredicate fits = replica -> replica != except
+                && running.busy(replica) < slots
+                && (lot == 0 || lot * execution.slowness(request, replica, now) < KEEPS_UP);
+        for (int i = 0; i < DRAWS; i++) {
+            int replica = running.replica(random.nextInt(running.size()));
+            if (fits.test(replica)) {
+                return replica;
+            }
+        }
+        int drawn = NONE;
+        int fitting = 0;
+        for (int i = 0; i < running.size(); i++) {
+            if (fits.test(running.replica(i)) && random.nextInt(++fitting) == 0) {
+                drawn = running.replica(i);
+            }
+        }
+        return drawn;
+    }
+}

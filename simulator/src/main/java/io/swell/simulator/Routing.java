@@ -1,0 +1,17 @@
+package io.swell.simulator;
+
+/** How a request chooses among the replicas that have a free slot. */
+public enum Routing {
+
+    /** The one with the fewest busy slots, or the oldest of them, as behind a single proxy. */
+    LEAST_BUSY,
+
+    /** Any, as behind a Service of Kubernetes. */
+    RANDOM,
+
+    /**
+     * Of two random ones, that with fewer requests of the same caller, as in Swell's handles. Callers do not see each other's requests.
+     * A replica that warms up is offered fewer requests.
+     */
+    TWO_CHOICES
+}
