@@ -21,7 +21,7 @@ class ReadmeTest {
     @Test
     void theFirstProgramAnswersTheCallWithCurl(@TempDir Path folder) throws IOException, InterruptedException {
         Path program = Files.writeString(folder.resolve("Hello.java"), found("```java\n(.*?)```"));
-        Files.writeString(folder.resolve("application.conf"), found("```hocon\n(.*?)```"));
+        Files.writeString(folder.resolve("application.conf"), found("```hocon\n(swell\\.http.*?)```"));
 
         try (ForkedJvm node = ForkedJvm.ofSource(program)
                 .classPath(folder + File.pathSeparator + ForkedJvmCommand.testsClassPath())
