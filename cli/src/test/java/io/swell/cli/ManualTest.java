@@ -2,6 +2,7 @@ package io.swell.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
@@ -31,6 +32,10 @@ class ManualTest {
     private static final Pattern NO_SOURCE = Pattern.compile("target|node_modules|\\.git|\\.idea|.*\\.log");
     private static final long LARGEST_SOURCE_BYTES = 1 << 20;
     private static final Pattern KEY = Pattern.compile("`([a-z-]+(\\.[a-z-]+)+)(?=[` ])");
+
+    /** A row with a key, the section that it is under, and its default. */
+    private static final Pattern MAIN_KEY =
+            Pattern.compile("(?m)^\\| `(\\S+)` \\| `(swell\\S*)` \\| `?([^`|]+?)`? \\|");
 
     /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
@@ -92,6 +97,21 @@ class ManualTest {
                 .as("docs/reference/configuration-keys.md is current; .ci/keys writes it anew")
                 .isTrue();
         assertThat(keys()).allMatch(key -> generated.contains(key.substring(key.lastIndexOf('.') + 1) + "`"));
+    }
+
+    @Test
+    void theTenKeysHaveTheirDefaults() throws IOException {
+        Config reference = ConfigFactory.defaultReference();
+        List<MatchResult> rows = MAIN_KEY.matcher(prose(DOCS.resolve("integrate/configuration.md")))
+                .results()
+                .toList();
+
+        assertThat(rows).hasSize(10).allSatisfy(row -> {
+            String path = row.group(2).replace("s.NAME", "-defaults") + "." + row.group(1);
+            assertThat(row.group(3))
+                    .as(path)
+                    .isEqualTo(reference.getIsNull(path) ? "not set" : reference.getString(path));
+        });
     }
 
     /** Pages leave out the beginning of a path, as in {@code slo.wait}. */
