@@ -102,6 +102,19 @@ class BadNeighboursTest {
     }
 
     @Test
+    void aServerWhoseNodesCrashIsNeverHeldBack() {
+        CrashingCluster world =
+                new CrashingCluster(POOL + "deployments.bad { server = true, autoscaling.slo.wait = 1s }", 1);
+        world.lastsSeconds = 0;
+        world.cluster.scale(BAD, 2);
+        for (int second = 0; second < 600; second++) {
+            world.run(1);
+            assertThat(world.cluster.fleet.quarantine().restraints()).isEmpty();
+        }
+        assertThat(world.crashes).isGreaterThan(6);
+    }
+
+    @Test
     void machinesThatAreLostHalfAnHourApartAreNotLostInARow() {
         CrashingCluster world = pooled("");
         world.reportsExits = false;
