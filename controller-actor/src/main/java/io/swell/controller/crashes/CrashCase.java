@@ -202,9 +202,8 @@ final class CrashCase {
                     + MINUTE; // it serves most of the time, and a long pause would do more harm than its crashes
         }
         if (evidence().isEmpty()) {
-            // The node may have been killed, so the first pause is short. It grows quickly only if neighbours suffer.
-            int doublings = (int) Math.min(beyond, 8) * (candidates.size() > 1 ? 3 : 1);
-            return latestMicros + Math.min(HOUR, FIRST_PAUSE_MICROS << doublings);
+            // The node may have been killed, so the first pause is short. Each further one is eight times as long.
+            return latestMicros + Math.min(HOUR, FIRST_PAUSE_MICROS << (3 * Math.min(beyond, 3)));
         }
         long factor = 1L << (2 * Math.min(beyond, 4));
         return latestMicros

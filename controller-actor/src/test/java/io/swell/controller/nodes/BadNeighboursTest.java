@@ -79,9 +79,10 @@ class BadNeighboursTest {
         CrashingCluster world = fixed(nodes);
         world.reportsExits = false;
         world.cluster.scale(BAD, 1);
-        world.run(900);
-
-        assertThat(world.crashes).isBetween(3, 6);
+        world.run(150);
+        assertThat(world.crashes).isEqualTo(3);
+        world.run(750);
+        assertThat(world.crashes).isEqualTo(4);
         assertThat(world.view(BAD).health()).isEqualTo(DeploymentHealth.UNHEALTHY);
         assertThat(world.view(BAD).detail()).startsWith("suspected").contains("cause unknown");
         assertThat(world.view("shop").health()).isEqualTo(DeploymentHealth.HEALTHY);
