@@ -50,7 +50,13 @@ public final class Costs implements Bench {
      *
      * @param calls so many times the load's rate
      */
-    private record Code(String name, double computes, double waits, int calls) {}
+    private record Code(String name, double computes, double waits, int calls) {
+
+        /** More calls take longer to simulate, so they get only one load of each kind. */
+        boolean isPlayedOn(Load load) {
+            return calls == 1 || List.of("daily", "office", "many", "many-two").contains(load.name());
+        }
+    }
 
     /** A column of the table, and its name for {@code --only}. */
     private enum Fleet {
@@ -126,7 +132,7 @@ public final class Costs implements Bench {
                         + String.join(",", unknown));
         List<Row> rows = new ArrayList<>();
         for (Code code : codes) {
-            for (Load load : loads) {
+            for (Load load : loads.stream().filter(code::isPlayedOn).toList()) {
                 Map<String, RateTable> services = RateTable.read(data.resolve("open/" + load.file() + ".csv.gz"));
                 services.replaceAll((name, rates) -> rates.firstDays(days));
                 SwellSettings settings = settings(services.keySet(), load.replicas());
@@ -135,6 +141,7 @@ public final class Costs implements Bench {
                 rows.add(row);
             }
         }
+        BenchFailure.unless(!rows.isEmpty(), "short calls are played only on daily, office, many and many-two");
         return report(rows, fleets);
     }
 

@@ -6,12 +6,14 @@ import io.swell.simulator.NodeSeries;
 import io.swell.simulator.cost.PodScaling.Metric;
 import io.swell.simulator.cost.PodScaling.Setting;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
 
@@ -38,7 +40,7 @@ final class EmulatedKubernetes {
     private final List<NodePoolConfig> pools;
     private final double seconds;
     private final Optional<Duration> podStart;
-    private final Map<Setting, FleetCost> played = new HashMap<>();
+    private final Map<Setting, Optional<FleetCost>> played = new HashMap<>();
     private final Map<String, Double> requests = new HashMap<>();
 
     /** @param podStart from the binding of a pod until it is ready; empty for the usual time */
@@ -56,23 +58,28 @@ final class EmulatedKubernetes {
      * @param progress is told the share of the search that is done
      */
     FleetCost tuned(Comparator<FleetCost> byCost, DoubleConsumer progress) {
-        List<FleetCost> tried = new ArrayList<>(List.of(play(USUAL)));
+        boolean mayReachZero = loads.stream()
+                .anyMatch(each ->
+                        PodScaling.mayReachZero(each.load().trace(), each.load().conditions(), seconds));
+        List<Metric> metrics = mayReachZero ? List.of(Metric.values()) : List.of(Metric.UTILIZATION, Metric.REQUESTS);
+        Set<Setting> tried = new LinkedHashSet<>(List.of(USUAL));
         int steps = 0;
-        for (Metric metric : Metric.values()) {
+        for (Metric metric : metrics) {
             int percent = LOWEST_PERCENT;
             for (int bit = BISECTIONS - 1; bit >= 0; bit--) {
-                int higher = percent + (PERCENT_STEP << bit);
-                FleetCost cost = play(new Setting(metric, higher));
-                tried.add(cost);
-                percent = cost.total().keepsPromise() ? higher : percent;
-                progress.accept((double) ++steps / (BISECTIONS * Metric.values().length));
+                Setting higher = new Setting(metric, percent + (PERCENT_STEP << bit));
+                tried.add(higher);
+                percent = keepsPromise(higher) ? higher.percent() : percent;
+                progress.accept((double) ++steps / (BISECTIONS * metrics.size()));
             }
-            tried.add(play(new Setting(metric, percent)));
+            tried.add(new Setting(metric, percent));
         }
         return tried.stream()
-                .filter(each -> each.total().keepsPromise())
+                .filter(this::keepsPromise)
+                .map(this::play)
                 .min(byCost)
                 .or(() -> tried.stream()
+                        .map(this::play)
                         .min(Comparator.<FleetCost>comparingLong(
                                         each -> each.total().late())
                                 .thenComparing(byCost)))
@@ -80,11 +87,25 @@ final class EmulatedKubernetes {
                 .as(FleetCost.Kind.KUBERNETES_TUNED);
     }
 
-    FleetCost play(Setting setting) {
-        return played.computeIfAbsent(setting, this::run);
+    /** A setting is given up as soon as it has more late requests than the whole load may have. */
+    private boolean keepsPromise(Setting setting) {
+        double allowed = loads.stream()
+                .mapToDouble(each -> Lateness.of(each.load(), 0).allowed())
+                .sum();
+        return played.computeIfAbsent(setting, first -> run(setting, allowed))
+                .filter(cost -> cost.total().keepsPromise())
+                .isPresent();
     }
 
-    private FleetCost run(Setting setting) {
+    FleetCost play(Setting setting) {
+        Optional<FleetCost> cost =
+                played.getOrDefault(setting, Optional.empty()).or(() -> run(setting, Double.MAX_VALUE));
+        played.put(setting, cost);
+        return cost.orElseThrow();
+    }
+
+    /** Empty if it was given up. */
+    private Optional<FleetCost> run(Setting setting, double mostLate) {
         Map<String, Lateness> lateness = new TreeMap<>();
         NodeSeries series = new NodeSeries(seconds);
         Bill bill = new Bill(0, 0);
@@ -105,30 +126,39 @@ final class EmulatedKubernetes {
                             setting,
                             podStartSeconds(each)))
                     .toList();
-            bill = FleetCost.sum(bill, Bill.of(run(pool, sets, series), config.pricePerHour()));
+            OptionalDouble nodeSeconds = run(pool, sets, series, mostLate);
+            if (nodeSeconds.isEmpty()) {
+                return Optional.empty();
+            }
+            bill = FleetCost.sum(bill, Bill.of(nodeSeconds.getAsDouble(), config.pricePerHour()));
             launched += pool.launched();
             for (int i = 0; i < sets.size(); i++) {
                 lateness.put(ofPool.get(i).name(), sets.get(i).finish(seconds));
             }
         }
-        return new FleetCost(
-                FleetCost.Kind.KUBERNETES_USUAL, setting.words(), bill, lateness, series.means(), launched);
+        return Optional.of(new FleetCost(
+                FleetCost.Kind.KUBERNETES_USUAL, setting.words(), bill, lateness, series.means(), launched));
     }
 
     /** Returns the node-seconds. */
-    private double run(KarpenterPool pool, List<PodSet> sets, NodeSeries series) {
+    private OptionalDouble run(KarpenterPool pool, List<PodSet> sets, NodeSeries series, double mostLate) {
         double nodeSeconds = 0;
         for (int now = 0; now < seconds; now++) {
             if (now > 0 && now % PodScaling.SYNC_SECONDS == 0) {
+                long late = 0;
                 for (PodSet each : sets) {
                     each.sync(now);
+                    late += each.lateSoFar();
+                }
+                if (late > mostLate) {
+                    return OptionalDouble.empty();
                 }
             }
             pool.step(now);
             nodeSeconds += pool.nodes() * Math.min(1, seconds - now);
             series.add(now, now + 1, pool.nodes());
         }
-        return nodeSeconds;
+        return OptionalDouble.of(nodeSeconds);
     }
 
     /** A pod does what a replica does at its start. Swell's node is a JVM too, so a pod needs no longer than node and replica together. */

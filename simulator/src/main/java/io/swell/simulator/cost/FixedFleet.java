@@ -118,9 +118,9 @@ final class FixedFleet {
     private boolean keepsPromise(HomedLoad each, int replicas) {
         double allowed = Lateness.of(each.load(), 0).allowed();
         ServedLoad queue = each.servedBy(replicas);
-        for (int check = 1; check <= CHECKS && !queue.hasMoreLateThan(allowed); check++) {
+        for (int check = 1; check <= CHECKS && queue.lateSoFar() <= allowed; check++) {
             queue.playUntil(seconds * check / CHECKS);
         }
-        return !queue.hasMoreLateThan(allowed) && queue.finish(Double.MAX_VALUE) <= allowed;
+        return queue.lateSoFar() <= allowed && queue.finish(Double.MAX_VALUE) <= allowed;
     }
 }

@@ -83,8 +83,8 @@ final class LoadOnCores implements ServedLoad {
     }
 
     @Override
-    public boolean hasMoreLateThan(double allowed) {
-        return requests.state().late() > allowed;
+    public int lateSoFar() {
+        return requests.state().late();
     }
 
     @Override

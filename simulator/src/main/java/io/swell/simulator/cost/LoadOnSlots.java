@@ -59,8 +59,8 @@ final class LoadOnSlots implements ServedLoad {
     }
 
     @Override
-    public boolean hasMoreLateThan(double requests) {
-        return queue.hasStartedLate(requests);
+    public int lateSoFar() {
+        return queue.startedLate();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.swell.controller.autoscaling.tracking.ScalingRules;
 import io.swell.controller.autoscaling.tracking.Tolerance;
 import io.swell.controller.autoscaling.tracking.TrackedScale;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Trace;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -59,6 +60,18 @@ final class PodScaling {
         this.bounds = bounds;
         this.queue = queue;
         this.scale = newScale(0, initialPods());
+    }
+
+    /** Whether KEDA could ever take the last pod of this deployment. */
+    static boolean mayReachZero(Trace trace, Conditions bounds, double seconds) {
+        double longestGap = 0;
+        double before = 0;
+        for (int i = 0; i <= trace.size(); i++) {
+            double at = i < trace.size() ? trace.arrival(i) : seconds;
+            longestGap = Math.max(longestGap, at - before);
+            before = at;
+        }
+        return bounds.minReplicas() <= 1 && longestGap >= COOLDOWN_SECONDS;
     }
 
     int initialPods() {

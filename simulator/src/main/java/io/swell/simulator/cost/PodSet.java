@@ -101,6 +101,10 @@ final class PodSet {
         }
     }
 
+    int lateSoFar() {
+        return queue.lateSoFar();
+    }
+
     /** Ends the run, once the last request has arrived. */
     Lateness finish(double seconds) {
         return Lateness.of(

@@ -22,8 +22,8 @@ interface ServedLoad {
     /** The concurrent requests that use all the CPU that a pod requests. */
     double capacity();
 
-    /** Whether it is certain by now that more requests than these are late. */
-    boolean hasMoreLateThan(double requests);
+    /** The requests of which it is certain by now that they are late. */
+    int lateSoFar();
 
     /** Ends the run, at a time when all requests that still wait are late, and returns the late ones. */
     long finish(double seconds);

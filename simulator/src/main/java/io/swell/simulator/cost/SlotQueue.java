@@ -113,8 +113,8 @@ final class SlotQueue {
         return startedLate + first - started;
     }
 
-    /** Whether more requests than these were late. Unlike {@link #late}, it takes no time. */
-    boolean hasStartedLate(double requests) {
-        return startedLate > requests;
+    /** The same without those that still wait. Unlike {@link #late}, it takes no time. */
+    int startedLate() {
+        return startedLate;
     }
 }
