@@ -52,9 +52,9 @@ public final class Costs implements Bench {
      */
     private record Code(String name, double computes, double waits, int calls) {
 
-        /** More calls take longer to simulate, so they get only one load of each kind. */
+        /** More calls take longer to simulate, so they get only two loads. */
         boolean isPlayedOn(Load load) {
-            return calls == 1 || List.of("daily", "office", "many", "many-two").contains(load.name());
+            return calls == 1 || List.of("daily", "many").contains(load.name());
         }
     }
 
@@ -141,7 +141,7 @@ public final class Costs implements Bench {
                 rows.add(row);
             }
         }
-        BenchFailure.unless(!rows.isEmpty(), "short calls are played only on daily, office, many and many-two");
+        BenchFailure.unless(!rows.isEmpty(), "short calls are played only on daily and many");
         return report(rows, fleets);
     }
 
