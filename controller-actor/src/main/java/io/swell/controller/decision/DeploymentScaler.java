@@ -327,10 +327,12 @@ public final class DeploymentScaler {
         return overrides.order(nowMicros);
     }
 
-    /** Whether an operator has set its number of replicas. */
-    public boolean isScaledByHand(long nowMicros) {
+    /** Whether an operator has set its number of replicas, or a schedule has raised its minimum. */
+    public boolean expectsLoad(long nowMicros) {
         ScalingOrder order = order(nowMicros);
-        return order != null && order.kind() == ScalingOrder.Kind.SCALE;
+        ReplicaBounds bounds = overrides.rulesAt(nowMicros).bounds();
+        return (order != null && order.kind() == ScalingOrder.Kind.SCALE)
+                || (!bounds.lowerBy().isEmpty() && bounds.lower() > Math.max(1, config().minReplicas()));
     }
 
     /** From now on the deployment claims replicas of a budget, and has what {@link #allot} gives it. */

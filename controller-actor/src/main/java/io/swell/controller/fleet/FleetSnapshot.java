@@ -142,8 +142,9 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * @param isFailing whether its starts fail, or its replicas crash soon after
      * @param lacksRoom whether a replica found no room
      * @param isStarved whether further replicas need a node whose processors are not used up
-     * @param declared resources of one replica; more than it reserves while the deployment is quiet
+     * @param declared resources of one replica; may be more than it reserves
      * @param hasOwnReserve whether its policy plans for the start of a node, so that {@code spare = auto} keeps no room for it
+     * @param redundant replicas of its minimum that must not all be on one node; 0 for none
      */
     public record Demand(
             DeploymentId deployment,
@@ -158,6 +159,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             boolean isStarved,
             ResourceAmounts declared,
             boolean hasOwnReserve,
+            int redundant,
             Neighbours neighbours) {
 
         public int missing() {
@@ -224,12 +226,10 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
         ResourceAmounts declared =
                 deployment.trackRecord().withHeap(deployment.template().resources());
-        // No node is bought for a quiet replica that no pool could hold once it is busy.
-        boolean isFullSize = needed > 1 || (placed == 0 && !hosts.supply().fits(declared));
         return new Demand(
                 deployment.id(),
                 deployment.template().version(),
-                isFullSize ? declared : deployment.reserved(deployment.template()),
+                deployment.reserved(deployment.template()),
                 StartLimit.replicasToBuyFor(new StartLimit.Purchase(deployment, needed, placed, starting, outdated)),
                 placed,
                 Math.max(fails && outdated > 0 && starting == 0 && placed >= needed ? 1 : 0, replacements),
@@ -242,6 +242,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.needsOtherProcessors(hosts),
                 declared,
                 hasOwnReserve,
+                deployment.redundant(),
                 deployment.neighbours(deployment.template()));
     }
 
@@ -261,6 +262,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 false,
                 tried.resources(),
                 false,
+                0,
                 deployment.neighbours(tried));
     }
 

@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -80,6 +81,7 @@ public final class ReplicaFleet {
     private final Observations observations;
     private final Set<DeploymentId> forgoing = new HashSet<>();
 
+    private BiFunction<DeploymentId, Integer, Reservation> reservations = (deployment, target) -> Reservation.FULL;
     private long hostNews;
     private boolean began;
     private long latestMicros;
@@ -176,6 +178,7 @@ public final class ReplicaFleet {
         }
         if (!state.hasTarget() || state.fullTarget() != replicas) {
             state.setTarget(replicas);
+            state.setReservation(reservations.apply(deployment, state.target()));
             attention.touch(deployment);
         }
     }
@@ -199,7 +202,12 @@ public final class ReplicaFleet {
         });
     }
 
-    /** Sets what the replicas of a deployment reserve. Until this is called, it is all that they declare. */
+    /** Sets where to look what replicas reserve when their target changes. Until this is called, it is all that they declare. */
+    public void setReservations(BiFunction<DeploymentId, Integer, Reservation> source) {
+        reservations = source;
+    }
+
+    /** Changes what the replicas of a deployment reserve. */
     public void reserve(DeploymentId deployment, Reservation reservation) {
         DeploymentState state = deployments.get(deployment);
         if (state != null && state.setReservation(reservation)) {
@@ -217,6 +225,13 @@ public final class ReplicaFleet {
             }
         }
         return uses;
+    }
+
+    /** By deployment, its part of the CPU use that its hosts cannot assign. */
+    public Map<DeploymentId, Double> unassignedCpu() {
+        Map<DeploymentId, Double> parts = new HashMap<>();
+        hosts.all().forEach(host -> host.divideUnassignedCpu(parts));
+        return parts;
     }
 
     /** Sets the node pools, before the first host reports. */

@@ -53,7 +53,7 @@ public final class NodeScaler {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
-    private final QuietDeployments quiet;
+    private final CpuReservations reservations;
     private final long beganMicros;
     private final Map<DeploymentId, BacklogOutlook> outlooks = new HashMap<>();
     private final Map<ResourceAmounts, Long> startMicros = new HashMap<>();
@@ -83,11 +83,12 @@ public final class NodeScaler {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
-        this.quiet = new QuietDeployments(autoscaler, fleet, specs, nowMicros);
+        this.reservations = new CpuReservations(autoscaler, fleet, specs, nowMicros);
         this.beganMicros = nowMicros;
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
+        fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
             return load == null ? Hang.Calls.NONE : new Hang.Calls(load.answers(), load.ongoing());
@@ -133,7 +134,7 @@ public final class NodeScaler {
      * caller carries out {@link NodeCommand.Seal} and {@link NodeCommand.Call}.
      */
     public List<NodeCommand> plan(long nowMicros) {
-        quiet.update(nowMicros);
+        reservations.update(nowMicros);
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();

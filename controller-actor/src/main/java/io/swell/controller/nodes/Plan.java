@@ -302,8 +302,8 @@ record Plan(
 
     private static String misfit(Demand demand, Collection<Pool> pools) {
         return "no node is requested for " + demand.deployment() + ": "
-                + (pools.stream().anyMatch(pool -> pool.fits(demand.resources()))
+                + (pools.stream().anyMatch(pool -> pool.fits(demand.declared()))
                         ? "its replicas do not start on new nodes either; another is tried later"
-                        : "no pool has nodes with " + Packing.words(demand.resources()));
+                        : "no pool has nodes with " + Packing.words(demand.declared()));
     }
 }

@@ -39,6 +39,7 @@ final class ReasonText {
             case PROVIDERS_MINIMUM -> "the provider's minimum is " + subject;
             case READS_BACKLOG -> "no process outside the pools reads the backlog of " + subject;
             case LAST_WAY_IN -> "callers enter through this pool, and need a node to call";
+            case REDUNDANCY -> "the min-replicas of " + subject + " must not all run on one node";
             case FOR_REPLICAS -> "needed for replicas of " + subject;
             case FOR_ATTEMPTS -> "needed for further attempts to start replicas of " + subject;
             case FOR_SPARE -> "needed for spare capacity";
@@ -52,6 +53,8 @@ final class ReasonText {
             case NO_ROOM -> "a replica of " + subject + " fits on no other node";
             case NO_ROOM_IN_ZONE ->
                 "a replica of " + subject + " fits on no other node that keeps it spread over zones";
+            case ONLY_BESIDE_OWN ->
+                "a replica of " + subject + " fits only on the node that has all its other replicas";
             case ONLY_SCARCE_ROOM ->
                 "a replica of " + subject + " fits only on nodes with resources that it does not need";
             case NO_CPU -> "the other nodes lack the CPU that its replicas really use";

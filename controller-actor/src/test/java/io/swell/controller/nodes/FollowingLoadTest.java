@@ -83,10 +83,11 @@ class FollowingLoadTest {
         assertThat(cluster.autoscaler.target(WEB)).isEqualTo(4);
         assertThat(cluster.platform().orders).isGreaterThan(2);
 
-        play(1_000, 24);
+        play(300, 24);
         assertThat(cluster.platform().orders)
                 .as("the policy alone would fill all ten")
                 .isBetween(6, 7);
+        play(900, 24);
         assertThat(cluster.platform().machines).hasSize(6);
         assertThat(cluster.running("web")).isEqualTo(12);
     }

@@ -48,7 +48,11 @@ class MockedClientsTest {
     @SpringBootTest(
             classes = {Checkout.class, ClockHours.class, StartTest.Hello.class, Applications.OnlySwell.class},
             webEnvironment = WebEnvironment.NONE,
-            properties = {"swell.deployments.greeter.replicas=3", "swell.deployments.greeter.resources.cpu=40"})
+            properties = {
+                "swell.deployments.greeter.replicas=3",
+                "swell.deployments.greeter.resources.cpu=40",
+                "swell.deployment-defaults.autoscaling.share-when-quiet=false"
+            })
     class WithANode {
         @MockitoBean
         Quotes quotes;

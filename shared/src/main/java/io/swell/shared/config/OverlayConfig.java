@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param recommendOnly whether decisions are only reported and not carried out
  * @param fallback fewest replicas while the load is unknown; empty to keep the present ones
  * @param stopAtBottleneck whether replicas that bring no more answers are taken away
- * @param shareWhenQuiet whether a single, mostly idle replica reserves only the processors that its load needs
+ * @param shareWhenQuiet whether replicas reserve only the processors that their measured use needs
  */
 public record OverlayConfig(
         List<ScheduleWindow> schedule,

@@ -150,7 +150,9 @@ class MeasuredSlotsTest {
         Trace trace = open(90, at -> rate, cpu, at -> wait);
 
         assertThat(onNodes("auto", trace, Backend.UNLIMITED).mostNodes()).isOne();
-        assertThat(onNodes("5", trace, Backend.UNLIMITED).mostNodes()).isGreaterThan(4);
+        assertThat(onNodes("5, autoscaling.share-when-quiet = false", trace, Backend.UNLIMITED)
+                        .mostNodes())
+                .isGreaterThan(4);
     }
 
     @Test
@@ -229,8 +231,10 @@ class MeasuredSlotsTest {
     @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000"})
     void aLockThatIsSaturatedFromTheFirstSecondIsServedAsWithTheDefault(int callers, double hold, int calls) {
         Trace trace = callers(callers, calls, 0.002, hold).lasting(600);
-        Outcome auto = onNodes("auto", trace, LOCK).calls();
-        Outcome five = onNodes("5", trace, LOCK).calls();
+        Outcome auto = onNodes("auto, autoscaling.share-when-quiet = false", trace, LOCK)
+                .calls();
+        Outcome five =
+                onNodes("5, autoscaling.share-when-quiet = false", trace, LOCK).calls();
 
         assertThat(auto.violationRate()).isLessThan(1.1 * five.violationRate() + 0.005);
         assertThat(auto.waitP50()).isLessThan(five.waitP50() + hold);

@@ -17,6 +17,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -250,11 +251,12 @@ public final class DeploymentState {
 
     public void setTarget(int replicaCount) {
         forgone = Math.max(0, forgone - Math.max(0, target - replicaCount));
-        boolean hadSeveral = target > 1;
         target = replicaCount;
-        if (hadSeveral != (target > 1)) {
-            holdAnew();
-        }
+    }
+
+    /** Replicas of its minimum that must not all be on one node; 0 for none. */
+    public int redundant() {
+        return reservation.redundant();
     }
 
     /** Returns whether that is a change. */
@@ -273,7 +275,7 @@ public final class DeploymentState {
     }
 
     public ResourceAmounts reservedAsDeclared(ReplicaTemplate template) {
-        return misfit.isEmpty() ? reservation.of(template.resources(), target) : template.resources();
+        return misfit.isEmpty() ? reservation.of(template.resources()) : template.resources();
     }
 
     /** Replicas that drain keep what they hold. */
@@ -290,9 +292,13 @@ public final class DeploymentState {
         }
     }
 
+    /** The first ones that do not fit must move, so the least busy are checked first. */
     public void checkFit() {
-        replicas.forEach(
-                replica -> replica.checkFit(templateOf(replica.version()).resources()));
+        replicas.stream()
+                .filter(Replica::hasGrown)
+                .sorted(Comparator.comparingInt(Replica::requestsAtRisk))
+                .forEach(replica ->
+                        replica.checkFit(templateOf(replica.version()).resources()));
     }
 
     /**

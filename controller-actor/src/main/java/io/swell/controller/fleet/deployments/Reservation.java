@@ -6,20 +6,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the replicas of one deployment reserve on their hosts: the declared resources, but only a share of the processors while the
- * deployment is quiet. A reservation can grow while a replica runs, so a host can be overbooked until that replica has moved.
+ * What each replica of one deployment reserves on its host: the declared resources, but only a share of the processors. A reservation can
+ * grow while a replica runs, so a host can be overbooked until that replica has moved.
  *
- * @param mayShare whether the deployment shares processors when it is quiet
+ * @param mayShare whether the share follows the deployment's use
  * @param share of the declared {@code cpu}; above 0 and at most 1
+ * @param redundant its {@code min-replicas} if there are several, and otherwise 0. Small shares must not put all of them on one node
  */
-public record Reservation(boolean mayShare, double share) {
-
+public record Reservation(boolean mayShare, double share, int redundant) {
     /** Of a deployment that never shares. */
-    public static final Reservation FULL = new Reservation(false, 1);
+    public static final Reservation FULL = new Reservation(false, 1, 0);
 
-    /** @param replicas of the deployment; more than one reserve in full */
-    ResourceAmounts of(ResourceAmounts declared, int replicas) {
-        if (share == 1 || replicas > 1 || Packing.cpu(declared) == 0) {
+    ResourceAmounts of(ResourceAmounts declared) {
+        if (share == 1 || Packing.cpu(declared) == 0) {
             return declared;
         }
         Map<String, Double> amounts = new HashMap<>(declared.amounts());

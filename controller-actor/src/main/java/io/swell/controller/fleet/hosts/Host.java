@@ -142,6 +142,28 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return use;
     }
 
+    /**
+     * Adds the CPU use that no deployment explains, such as that of child processes or of a handler's own threads, to the deployments that
+     * have calls here. While code warms up it is the compiler's, and beside a server it is the server's.
+     */
+    public void divideUnassignedCpu(Map<DeploymentId, Double> parts) {
+        HostUse measured = use;
+        if (measured == null
+                || !reachable
+                || replicas.values().stream()
+                        .anyMatch(each ->
+                                each.isWarming() || each.held().amounts().containsKey(ResourceAmounts.SERVER))) {
+            return;
+        }
+        List<HostUse.Share> shares = measured.deployments();
+        double unassigned =
+                measured.cpu() - shares.stream().mapToDouble(HostUse.Share::cpu).sum();
+        double calls = shares.stream().mapToDouble(HostUse.Share::calls).sum();
+        if (unassigned > 0 && calls > 0) {
+            shares.forEach(share -> parts.merge(share.deployment(), unassigned * share.calls() / calls, Double::sum));
+        }
+    }
+
     @Override
     public boolean isUsedUp() {
         return use != null && use.usedUp();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica {
 
     /**
-     * By how much of a replica's declared processors its host may be overbooked before the replica moves. The load of quiet
+     * By how much of a replica's declared processors its host may be overbooked before the replica moves. The load of
      * deployments goes up and down, and their common reserve is there to absorb that.
      */
     private static final double TOLERATED_OVERBOOKING = 0.25;
@@ -130,9 +130,13 @@ public final class Replica {
         hasGrown = true;
     }
 
+    public boolean hasGrown() {
+        return hasGrown;
+    }
+
     /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
     public void checkFit(ResourceAmounts declared) {
-        if (hasGrown && isRunning()) {
+        if (isRunning()) {
             hasOutgrownHost = overbooksHost(declared);
             hasGrown = hasOutgrownHost;
         }

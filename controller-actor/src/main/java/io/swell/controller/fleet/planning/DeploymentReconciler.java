@@ -32,6 +32,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -300,9 +301,10 @@ public final class DeploymentReconciler {
         if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
             return false;
         }
+        Predicate<Host> stays = host -> host.isKept() || (deployment.redundant() > 0 && host.serves());
         Optional<Host> host = choice.placement(deployment, deployment.template(), now)
                 .choose()
-                .filter(chosen -> (!chosen.isRemovable() || (chosen.isKept() && byHost.size() == 1))
+                .filter(chosen -> (!chosen.isRemovable() || (stays.test(chosen) && byHost.size() == 1))
                         && byHost.getOrDefault(chosen, 0) + 2 <= most);
         host.ifPresent(chosen -> deployment.addMover(newReplica(deployment, deployment.template(), chosen, now)));
         return host.isPresent();

@@ -68,7 +68,13 @@ public final class RollingUpdate {
     }
 
     static List<Replica> surplus(DeploymentState deployment, Census census) {
-        return first(surplus(census), deployment, r -> r.isServing() && deployment.isCurrent(r) && !r.mustMove());
+        int count = surplus(census);
+        if (count == 0) {
+            return List.of();
+        }
+        List<Replica> ranked =
+                VictimOrder.rank(deployment.replicas(r -> r.isServing() && deployment.isCurrent(r) && !r.mustMove()));
+        return (deployment.redundant() > 0 ? VictimOrder.keepingTwoHosts(ranked) : ranked).subList(0, count);
     }
 
     /** Older replicas that the newer ones have replaced. */

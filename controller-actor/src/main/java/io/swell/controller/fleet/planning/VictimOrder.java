@@ -3,6 +3,7 @@ package io.swell.controller.fleet.planning;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.shared.id.ProcessId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,6 +64,21 @@ final class VictimOrder {
                                 Comparator.<Replica>comparingInt(levels::get).reversed())
                         .thenComparing(NEWEST_FIRST))
                 .toList());
+    }
+
+    /** The same order, except that the two replicas that go last are on different hosts, if sound replicas allow that. */
+    static List<Replica> keepingTwoHosts(List<Replica> ranked) {
+        List<Replica> order = new ArrayList<>(ranked);
+        Host last = order.get(order.size() - 1).host();
+        for (int i = order.size() - 2; i >= 0; i--) {
+            Host host = order.get(i).host();
+            if (!host.equals(last) && order.get(i).isRunning() && host.isReachable() && !host.isRetiring()) {
+                Replica kept = order.remove(i);
+                order.add(order.size() - 1, kept);
+                break;
+            }
+        }
+        return order;
     }
 
     /** By levels, as for hosts. Within one zone the order stays. */

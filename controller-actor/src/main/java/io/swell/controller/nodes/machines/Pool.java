@@ -58,7 +58,9 @@ public final class Pool {
     private int providersMaximum = NodeListing.NO_MAXIMUM;
     private double spare;
     /** Why it keeps one node although {@code min-nodes} is 0. */
-    private Optional<StayReason> keepsOneFor = Optional.empty();
+    private Optional<StayReason> keptFor = Optional.empty();
+
+    private int kept;
 
     private int openNodes;
     private long listingsBeforeRoll = Long.MAX_VALUE;
@@ -358,12 +360,14 @@ public final class Pool {
         return spare;
     }
 
-    public void keepOneFor(Optional<StayReason> purpose) {
-        keepsOneFor = purpose;
+    /** Sets the nodes that it keeps even if they are empty, beside its configured minimum. */
+    public void keep(int nodes, Optional<StayReason> purpose) {
+        kept = nodes;
+        keptFor = purpose;
     }
 
     public int fewestNodes() {
-        int fewest = Math.max(config.minNodes(), Math.max(providersMinimum, keepsOneFor.isEmpty() ? 0 : 1));
+        int fewest = Math.max(config.minNodes(), Math.max(providersMinimum, kept));
         return Math.min(fewest, config.maxNodes());
     }
 
@@ -388,10 +392,10 @@ public final class Pool {
         if (open > fewestNodes()) {
             return Optional.empty();
         }
-        if (providersMinimum > config.minNodes()) {
+        if (providersMinimum > config.minNodes() && providersMinimum >= kept) {
             return Optional.of(new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum));
         }
-        return config.minNodes() > 0 ? Optional.of(new StayReason(Cause.MIN_NODES, config.minNodes())) : keepsOneFor;
+        return config.minNodes() >= kept ? Optional.of(new StayReason(Cause.MIN_NODES, config.minNodes())) : keptFor;
     }
 
     public long keepEmptyMicros() {

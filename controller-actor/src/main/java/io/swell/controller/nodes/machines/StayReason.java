@@ -18,6 +18,7 @@ public record StayReason(Cause cause, Object subject) {
         PROVIDERS_MINIMUM,
         READS_BACKLOG,
         LAST_WAY_IN,
+        REDUNDANCY,
         // The plan needs its capacity.
         FOR_REPLICAS,
         FOR_ATTEMPTS,
@@ -32,6 +33,7 @@ public record StayReason(Cause cause, Object subject) {
         NO_RESOURCES,
         NO_ROOM,
         NO_ROOM_IN_ZONE,
+        ONLY_BESIDE_OWN,
         ONLY_SCARCE_ROOM,
         NO_CPU,
         // It is to be retired, and waits.

@@ -52,7 +52,7 @@ final class Relocation {
 
     /** From the most basic on. */
     private static final List<Cause> OBJECTIONS =
-            List.of(Cause.NO_ROOM, Cause.ONLY_SCARCE_ROOM, Cause.NO_CPU, Cause.NO_ROOM_IN_ZONE);
+            List.of(Cause.NO_ROOM, Cause.ONLY_SCARCE_ROOM, Cause.NO_CPU, Cause.ONLY_BESIDE_OWN, Cause.NO_ROOM_IN_ZONE);
 
     private final Layout layout;
     private final Purpose purpose;
@@ -224,8 +224,20 @@ final class Relocation {
         if (room.isSaturated || (saves && mover.cpu() > room.spareCpu())) {
             return Cause.NO_CPU;
         }
+        if (saves && endsRedundancy(room, mover)) {
+            return Cause.ONLY_BESIDE_OWN;
+        }
         // Replicas without resources would all fit on one node, so those of each node get an empty one.
         return saves || !mover.shape().isNothing() || room.host == null || !room.host.serves() ? null : Cause.NO_ROOM;
+    }
+
+    /** Whether the last two nodes become one is left to the pool's minimum. */
+    private boolean endsRedundancy(Room room, Mover mover) {
+        Demand demand = layout.demands.get(mover.deployment());
+        return demand != null
+                && demand.redundant() > 0
+                && layout.open.size() > 2
+                && layout.spread().of(mover.deployment()).on(room) >= demand.placed() - 1;
     }
 
     /** What a node's replicas have taken since their start may be this one's, unless its deployment has that on both nodes. */

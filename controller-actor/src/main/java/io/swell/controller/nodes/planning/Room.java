@@ -414,6 +414,16 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         return spareCpu;
     }
 
+    /** Whether such a replica would fit if the node were empty. */
+    boolean offers(Shape need) {
+        for (int i = 0; i < need.kinds.length; i++) {
+            if (need.kinds[i] >= size.length || size[need.kinds[i]] < need.amounts[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The largest share of a resource that one such replica takes here. */
     public double shareOf(Shape need) {
         double share = 0;

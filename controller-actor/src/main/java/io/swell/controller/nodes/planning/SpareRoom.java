@@ -1,6 +1,7 @@
 package io.swell.controller.nodes.planning;
 
 import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
@@ -87,16 +88,47 @@ public final class SpareRoom {
 
     /** Also keeps a node for the {@code unread} workers, whose backlog only a node of a pool can read. */
     public static void keepMinimums(Layout layout, Collection<DeploymentId> unread, long now) {
-        layout.pools().forEach(pool -> pool.keepOneFor(Optional.empty()));
+        layout.pools().forEach(pool -> pool.keep(0, Optional.empty()));
         for (DeploymentId worker : unread) {
             Demand demand = layout.demands.get(worker);
             if (demand != null) {
                 readerFor(demand, layout, now)
-                        .ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.READS_BACKLOG, worker))));
+                        .ifPresent(pool -> pool.keep(1, Optional.of(new StayReason(Cause.READS_BACKLOG, worker))));
             }
         }
-        lastWayIn(layout).ifPresent(pool -> pool.keepOneFor(Optional.of(new StayReason(Cause.LAST_WAY_IN))));
+        lastWayIn(layout).ifPresent(pool -> pool.keep(1, Optional.of(new StayReason(Cause.LAST_WAY_IN))));
+        keepRedundancy(layout);
         layout.pools().forEach(pool -> layout.keepAtLeast(pool, pool.fewestNodes()));
+    }
+
+    /**
+     * Keeps two nodes for replicas that are there in case a node fails, if they fit on one only because they share CPUs. A node outside
+     * the pools counts as one of them.
+     */
+    private static void keepRedundancy(Layout layout) {
+        Map<Shape, Optional<Pool>> homes = new HashMap<>();
+        Map<Pool, Double> filled = new HashMap<>();
+        List<Room> outside = layout.roomsOf(null)
+                .filter(room -> room.member().phase() == Phase.OPEN)
+                .toList();
+        for (Demand demand : layout.demands.values()) {
+            if (demand.redundant() > 0 && demand.needed() > 1) {
+                Shape shape = layout.shapes.of(demand.declared());
+                List<Room> able = outside.stream()
+                        .filter(room -> room.offers(shape))
+                        .limit(2)
+                        .toList();
+                Pool home = homes.computeIfAbsent(shape, first -> homeOf(layout, demand))
+                        .orElse(null);
+                if (home != null && able.size() < 2) {
+                    Room first = able.isEmpty() ? layout.growth(home).sample : able.get(0);
+                    if (filled.merge(home, demand.redundant() * first.shareOf(shape), Double::sum) > 1 + 1e-9
+                            && home.fewestNodes() < 2 - able.size()) {
+                        home.keep(2 - able.size(), Optional.of(new StayReason(Cause.REDUNDANCY, demand.deployment())));
+                    }
+                }
+            }
+        }
     }
 
     /** The pool that must keep a node, since without one no call could arrive that would wake it. */

@@ -145,6 +145,7 @@ class NodeDemandTest {
                 false,
                 each,
                 true,
+                0,
                 Neighbours.ORDINARY));
         return id;
     }

@@ -52,7 +52,6 @@ record NodeCapacity(Map<String, Double> offered, boolean hostsReplicas, boolean 
 
     static boolean sharesCpu(DeploymentConfig deployment) {
         return deployment.autoscaling().overlays().shareWhenQuiet()
-                && deployment.autoscaling().minReplicas() <= 1
                 && deployment.resources().amounts().containsKey(CPU);
     }
 

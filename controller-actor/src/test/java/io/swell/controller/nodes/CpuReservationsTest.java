@@ -13,6 +13,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
@@ -20,10 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deployments d0, d1… have one replica of five slots, which declares one processor. */
-class QuietDeploymentsTest {
+class CpuReservationsTest {
 
     private static final String POOL =
             "node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, keep-empty = 10s }\n";
@@ -37,9 +39,9 @@ class QuietDeploymentsTest {
     private void start(int deployments, String hocon) {
         names = IntStream.range(0, deployments).mapToObj(i -> "d" + i).toArray(String[]::new);
         cluster = new PooledCluster(IntStream.range(0, deployments)
-                        .mapToObj(i -> "deployments.d" + i + " {}\n")
+                        .mapToObj(i -> "deployments.d" + i + ".autoscaling {}\n")
                         .collect(Collectors.joining())
-                + hocon);
+                + "deployment-defaults.autoscaling.max-replicas = 1\n" + hocon);
         connect();
     }
 
@@ -260,6 +262,110 @@ class QuietDeploymentsTest {
                 .singleElement()
                 .asString()
                 .contains("large"));
+    }
+
+    /** Hosts measure so much CPU for each running call, and {@code unassigned} more that they cannot assign. */
+    private void play(int seconds, IntUnaryOperator running, double cpuOfCall, double unassigned) {
+        for (int second = 0; second < seconds; second++) {
+            for (SimulatedHost host : cluster.hosts()) {
+                List<HostUse.Share> shares = new ArrayList<>();
+                for (int i = 0; i < names.length; i++) {
+                    int here = host.running(names[i]).size();
+                    double calls = here == 0
+                            ? 0
+                            : here * Math.min(5, (double) running.applyAsInt(i) / cluster.running(names[i]));
+                    if (calls > 0) {
+                        shares.add(new HostUse.Share(
+                                new DeploymentId(names[i]), here, calls * cpuOfCall, false, 0, calls, 0, 0));
+                    }
+                }
+                double cpu = shares.stream()
+                        .mapToDouble(share -> share.cpu() + share.calls() * unassigned)
+                        .sum();
+                cluster.fleet.hostUsed(host.process, new HostUse(2, cpu, false, 0, 0, shares));
+            }
+            play(1, running);
+        }
+    }
+
+    @ParameterizedTest(name = "CPU of a call: {0} measured, {1} in other threads or processes")
+    @CsvSource({"0.014, 0, 1", "0.2, 0, 4", "0, 0.2, 4", "0, 0.014, 1"})
+    void busyReplicasGetNodesForTheirCpuAndNotForTheirSlots(double measured, double unassigned, int nodes) {
+        start(1, POOL + "deployments.d0.autoscaling { max-replicas = 8, target-ongoing-requests = 5 }");
+        play(60, deployment -> 0);
+
+        play(1_200, deployment -> 40, measured, unassigned);
+
+        assertThat(cluster.running("d0")).isEqualTo(8);
+        assertThat(cluster.hosts()).hasSize(nodes);
+    }
+
+    @Test
+    void theReplicasThatABurstAddsWaitForNodesOfTheirOwn() {
+        start(
+                2,
+                POOL
+                        + "deployment-defaults.autoscaling { max-replicas = 8, upscale-delay = 0s, look-back-period = 2s }");
+        play(120, deployment -> 0);
+        SimulatedHost shared = cluster.hosts().get(0);
+
+        for (int second = 0; second < 150; second++) {
+            play(1, deployment -> deployment == 0 ? 40 : 0, 0.2, 0);
+            assertThat(shared.running("d0")).hasSizeLessThanOrEqualTo(2);
+        }
+
+        assertThat(cluster.running("d0")).isEqualTo(8);
+        assertThat(nodesThatStarted("d1")).as("the neighbour stays").hasSize(1);
+    }
+
+    @Test
+    void aMinimumOfTwoReplicasSharesCpusButNotOneNode() {
+        start(20, POOL + "deployment-defaults.autoscaling { min-replicas = 2, max-replicas = 4 }");
+        play(300, deployment -> 0);
+        assertTwoNodesEach();
+        assertThat(cluster.hosts()).hasSize(2);
+        assertThat(cluster.pool().nodes()).allMatch(node -> node.why().contains("must not all run on one node"));
+
+        play(300, deployment -> deployment < 5 ? 16 : 0);
+        assertThat(cluster.hosts()).hasSizeGreaterThan(5);
+        play(1_800, deployment -> 0);
+
+        assertTwoNodesEach();
+        assertThat(cluster.hosts()).hasSize(2);
+    }
+
+    private void assertTwoNodesEach() {
+        assertThat(names).allSatisfy(name -> assertThat(cluster.hosts())
+                .filteredOn(host -> !host.running(name).isEmpty())
+                .hasSize(2));
+    }
+
+    @Test
+    void twoReplicasThatFitOnOneNodeAsDeclaredGetNoSecond() {
+        start(1, POOL + "deployments.d0.autoscaling { min-replicas = 2, max-replicas = 2 }");
+        play(300, deployment -> 0);
+
+        assertThat(cluster.running("d0")).isEqualTo(2);
+        assertThat(cluster.platform().orders).isOne();
+    }
+
+    @Test
+    void aNodeOutsideThePoolsIsOneOfTheTwo() {
+        start(6, POOL + "deployment-defaults.autoscaling { min-replicas = 2, max-replicas = 2 }");
+        cluster.addOutside("fixed", 2);
+        play(300, deployment -> 0);
+
+        assertTwoNodesEach();
+        assertThat(cluster.platform().machines).hasSize(1);
+    }
+
+    @Test
+    void anOverrideReservesInFull() {
+        start(1, POOL);
+        cluster.scale("d0", 6);
+        play(120, deployment -> 0);
+
+        assertThat(cluster.hosts()).hasSize(3);
     }
 
     private List<String> nodesThatStarted(String deployment) {

@@ -1,0 +1,219 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.deployments.Reservation;
+import io.swell.controller.fleet.hosts.Packing;
+import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.slots.CallUse;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Works out which share of their declared CPU the replicas of each deployment reserve.
+ *
+ * <pre>
+ * use        what the hosts have measured in about the last minute
+ * demand     CPU of a call × the calls that run or wait now, as far as the target has slots for them
+ * reserved   2 × use × its {@code CpuHeadroom}, and at least the demand; at most what the replicas declare
+ * </pre>
+ *
+ * The unused halves add up to one reserve for all deployments on a host. For 16 independent calls at a time that is four standard
+ * deviations, and it needs no rule of its own in placement, since shares add up like any other resource.
+ *
+ * <p>Measured CPU alone would not do: it cannot rise while calls queue or the nodes are saturated, which is when a node is needed.
+ */
+final class CpuReservations {
+    private static final double RESERVED_PER_USED = 2;
+
+    /** Of an idle replica. It bounds how many can wake up on one processor. */
+    private static final double LEAST_SHARE = 1.0 / 256;
+
+    /** Shares are powers of two with so many steps between them, so that they change seldom and the planner sees few sizes of replicas. */
+    private static final double STEPS = 4;
+
+    private static final double MEMORY_SECONDS = 60;
+
+    /** A new controller takes the plain mean of what it has seen, but over at least this time: one request makes nothing busy. */
+    private static final double SHORTEST_MEAN_SECONDS = 20;
+
+    private static final long INTERVAL_MICROS = 5 * Times.SECOND;
+
+    /** The means of one deployment since the last update; {@code rate} is of the calls that ended, per second. */
+    private record Interval(double ongoing, double rate, CallUse measured, double unassignedCpu) {}
+
+    /** What is known of one deployment. CPU is counted in processors. */
+    private static final class Use {
+        long ongoingMicros;
+        long ends;
+        double slots;
+
+        /** Fading means of the times when hosts measured calls: the CPU, the calls that ran without waiting for one, and ends per second. */
+        double measuredCpu;
+
+        double measuredCalls;
+        double measuredRate;
+
+        double meanCpu;
+        double latestCpu;
+        double latestDemand;
+
+        /** When the target last changed. It holds for the next interval too, whose mean is partly of the time before. */
+        double demandAtTarget;
+
+        /** The share is 2 to the power of {@code step / STEPS}. */
+        double step = stepOf(0);
+
+        Use(DeploymentLoad load, long nowMicros) {
+            ongoingMicros = load.integralMicros(nowMicros);
+            ends = load.ends();
+        }
+    }
+
+    private final Autoscaler autoscaler;
+    private final ReplicaFleet fleet;
+    private final DeployedSpecs specs;
+    private final long beganMicros;
+    private final Map<DeploymentId, Use> uses = new HashMap<>();
+    private long observedMicros;
+    private long revision = -1;
+
+    CpuReservations(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long nowMicros) {
+        this.autoscaler = autoscaler;
+        this.fleet = fleet;
+        this.specs = specs;
+        this.beganMicros = nowMicros;
+        this.observedMicros = nowMicros;
+    }
+
+    /** To be called before replicas are placed. It works every few seconds, and after a configuration or an override has changed. */
+    void update(long nowMicros) {
+        long passedMicros = nowMicros - observedMicros;
+        if (passedMicros < INTERVAL_MICROS && revision == autoscaler.revision()) {
+            return;
+        }
+        observedMicros = nowMicros;
+        revision = autoscaler.revision();
+        double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
+        double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
+        Map<DeploymentId, CallUse> measured = CallUse.of(fleet.uses().values());
+        Map<DeploymentId, Double> unassigned = fleet.unassignedCpu();
+        uses.keySet().retainAll(specs.ids());
+        for (DeploymentConfig config : specs.all()) {
+            DeploymentId id = config.id();
+            DeploymentLoad load = autoscaler.load().load(id);
+            Use use = uses.computeIfAbsent(id, first -> new Use(load, nowMicros));
+            double ongoing = passedMicros < Times.SECOND
+                    ? load.ongoing()
+                    : (double) Math.max(0, load.integralMicros(nowMicros) - use.ongoingMicros) / passedMicros;
+            double rate =
+                    (double) Math.max(0, load.ends() - use.ends) * Times.SECOND / Math.max(Times.SECOND, passedMicros);
+            use.ongoingMicros = load.integralMicros(nowMicros);
+            use.ends = load.ends();
+            observe(
+                    config,
+                    use,
+                    new Interval(
+                            ongoing, rate, measured.getOrDefault(id, CallUse.NONE), unassigned.getOrDefault(id, 0.0)),
+                    weight);
+            use.latestDemand = Math.max(use.demandAtTarget, demand(config, use, ongoing, fleet.target(id)));
+            use.demandAtTarget = 0;
+            fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
+        }
+    }
+
+    private void observe(DeploymentConfig config, Use use, Interval latest, double weight) {
+        double slots = (double) fleet.running(config.id())
+                * autoscaler.of(config.id()).slots().present();
+        double running = Math.min(latest.ongoing(), slots);
+        CallUse calls = latest.measured();
+        double assumed = calls.calls() > 0
+                ? Math.min(calls.cpu() + latest.unassignedCpu(), running * cpuOfSlot(config))
+                : running * cpuOfCall(config, use);
+        use.latestCpu = Math.max(calls.cpu(), assumed);
+        use.meanCpu += weight * (use.latestCpu - use.meanCpu);
+        // Hosts' means lag, so they do not describe the calls that new slots have just let in.
+        boolean isSteady = slots == use.slots || latest.ongoing() <= Math.min(slots, use.slots);
+        use.slots = slots;
+        if (isSteady && calls.calls() > 0 && running > 0) {
+            double unhindered = running * Math.max(0, 1 - calls.waitingForCpu() / calls.calls());
+            use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
+            use.measuredCalls += weight * (unhindered - use.measuredCalls);
+            use.measuredRate += weight * (latest.rate() - use.measuredRate);
+        }
+    }
+
+    /** For a new target. The replicas that a burst adds must not be placed as if they were as quiet as the minute before. */
+    Reservation forTarget(DeploymentId id, int replicas) {
+        DeploymentConfig config = specs.config(id);
+        Use use = uses.get(id);
+        if (config == null || use == null) {
+            return Reservation.FULL;
+        }
+        DeploymentLoad load = autoscaler.load().load(id);
+        boolean isUnknown = use.measuredCalls == 0 && load.queued() > 0;
+        use.demandAtTarget = demand(config, use, isUnknown ? Integer.MAX_VALUE : load.ongoing(), replicas);
+        return reservation(config, use, Math.max(use.latestDemand, use.demandAtTarget), replicas);
+    }
+
+    /** Calls that wait for the first replica say nothing yet. */
+    private double demand(DeploymentConfig config, Use use, double ongoing, int replicas) {
+        if (ongoing == 0 || (replicas <= 1 && fleet.running(config.id()) == 0)) {
+            return 0;
+        }
+        double bySlots = cpuOfCall(config, use)
+                * Math.min(
+                        ongoing,
+                        (double) replicas * autoscaler.of(config.id()).slots().present());
+        // Thousands of short calls that wait may be done in a second.
+        return use.measuredRate > 0
+                ? Math.min(bySlots, use.latestCpu + ongoing * use.measuredCpu / use.measuredRate)
+                : bySlots;
+    }
+
+    private double cpuOfCall(DeploymentConfig config, Use use) {
+        return use.measuredCalls > 0 ? use.measuredCpu / use.measuredCalls : cpuOfSlot(config);
+    }
+
+    /** What a call is assumed to use until it is measured, and the most that it is charged of CPU that no deployment is known to use. */
+    private double cpuOfSlot(DeploymentConfig config) {
+        return Packing.cpu(config.resources())
+                / autoscaler.of(config.id()).slots().present();
+    }
+
+    private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
+        if (!shares(config)) {
+            return Reservation.FULL;
+        }
+        double headroom = autoscaler.of(config.id()).slots().headroom().factor();
+        // Replicas that may never find room must not relieve those that run.
+        int sharing = Math.max(1, Math.min(replicas, fleet.observedTarget(config.id()) + 1));
+        double reserved =
+                Math.max(presentDemand / Math.max(1, replicas), RESERVED_PER_USED * headroom * use.meanCpu / sharing);
+        double wanted = stepOf(reserved / Packing.cpu(config.resources()));
+        if (wanted == 0 || wanted == stepOf(0) || Math.abs(wanted - use.step) >= 1) {
+            use.step = Math.rint(wanted);
+        }
+        int least = config.autoscaling().minReplicas();
+        return new Reservation(true, Math.pow(2, use.step / STEPS), least > 1 ? least : 0);
+    }
+
+    private static double stepOf(double share) {
+        return STEPS * Math.log(Math.max(LEAST_SHARE, Math.min(1, share))) / Math.log(2);
+    }
+
+    /** An override or a schedule provides for load that has not come yet. A server may use its whole node. */
+    private boolean shares(DeploymentConfig config) {
+        DeploymentScaler scaler = autoscaler.of(config.id());
+        return config.autoscaling().overlays().shareWhenQuiet()
+                && Packing.cpu(config.resources()) > 0
+                && !config.resources().amounts().containsKey(ResourceAmounts.SERVER)
+                && !scaler.expectsLoad(observedMicros);
+    }
+}
