@@ -9,7 +9,7 @@ import io.swell.shared.trace.CallContext;
  *
  * @param context its id and trace
  * @param isDeployed whether the controller has named the deployment; otherwise its name may be any text of a caller
- * @param waitedNanos until its first replica was chosen, or all of its time if it had none
+ * @param waitedNanos until its first replica was chosen, and there for a thread and a CPU; all of its time if it had no replica
  * @param tookNanos from its arrival to the answer; 0 if it was refused at once
  * @param isLate whether it waited longer than the deployment's {@code slo.wait}
  */

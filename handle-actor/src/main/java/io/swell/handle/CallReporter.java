@@ -16,8 +16,10 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
     private static final Tracing TRACING = Tracing.ofProcess();
 
     @Override
-    public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
-        TRACING.waited(context, tookNanos, waitedNanos);
+    public void answered(
+            CallContext context, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {
+        TRACING.waited(context, tookNanos, queuedNanos);
+        long waitedNanos = queuedNanos + atReplicaNanos;
         RunningReplicas running = replicas.get();
         registry.answered(new AnsweredRequest(
                 deployment,

@@ -123,7 +123,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         if (isIdle()) {
             seconds = Math.min(seconds, LONGEST_IDLE_SECONDS);
             for (; seconds > IDLE_STEP_SECONDS; seconds -= IDLE_STEP_SECONDS) {
-                its.observe(new Interval(IDLE_STEP_SECONDS, 0, 0, 0, 0, 0, 0, context.running(), false));
+                Interval idle = new Interval(IDLE_STEP_SECONDS, 0, 0, 0, 0, 0, 0, context.running(), false);
+                its.observe(idle);
+                steerHeadroom(idle, context.config());
             }
         }
         double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
@@ -135,10 +137,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 ongoing - waiting,
                 (double) (context.counts().arrivals() - seenArrivals),
                 ended,
-                Math.max((double) (context.counts().lateWaits() - seenLate), ended * shareLateForCpu(context.config())),
+                (double) (context.counts().lateWaits() - seenLate),
                 context.liveQueued(),
                 context.running(),
                 context.target() > context.running());
+        steerHeadroom(real, context.config());
         Interval interval = replicaSlots == null ? real : WeightedLoad.of(real, replicaSlots);
         isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
         sized = its.observe(interval);
@@ -158,11 +161,15 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 real.withAtMost(replicaSlots.present()), replicaSlots.proven(), replicaSlots.reach());
     }
 
-    /** Measured slots are ample, so calls wait for a CPU instead. A policy that did not count them would give up its whole reserve. */
-    private double shareLateForCpu(AutoscalingConfig scaling) {
-        return replicaSlots != null && replicaSlots.config().isMeasured()
-                ? replicaSlots.shareLateForCpu(waitSeconds(scaling))
-                : 0;
+    /** Late calls are divided between slots and CPUs by where calls wait. */
+    private void steerHeadroom(Interval real, AutoscalingConfig scaling) {
+        if (replicaSlots != null) {
+            double forCpu = replicaSlots.use().waitingForCpu();
+            double late = forCpu > 0 ? real.late() * forCpu / (forCpu + real.waiting()) : 0;
+            replicaSlots
+                    .headroom()
+                    .observe(real.seconds(), real.ended(), late, scaling.slo().violations());
+        }
     }
 
     private static double waitSeconds(AutoscalingConfig config) {

@@ -21,7 +21,7 @@ final class WeightedLoad {
         }
         double weight = (double) unit / slots.reach();
         Interval load = slots.config().isMeasured() ? real.withAtMost(slots.present()) : real;
-        double byCpu = unit * slots.busyByCpu(real.running());
+        double byCpu = unit * slots.headroom().factor() * slots.busyByCpu(real.running());
         return with(
                 real,
                 weight * load.waiting(),

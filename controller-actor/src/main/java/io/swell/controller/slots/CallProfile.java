@@ -48,10 +48,6 @@ public final class CallProfile {
         return isMeasured() && ended >= 1;
     }
 
-    double callSeconds() {
-        return hasTimes() ? worked / ended : 0;
-    }
-
     public double cpuSeconds() {
         return perCall(cpu);
     }

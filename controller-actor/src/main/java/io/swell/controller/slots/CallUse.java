@@ -14,17 +14,10 @@ import java.util.Map;
  * @param waitingForCpu of those
  * @param heap of the fullest host
  * @param measuredSlots most that a host gives a replica with {@code max-ongoing-requests = auto}; 0 for none
- * @param crowding share of the calls that wait for a CPU, on the hosts where calls do: a full node must not hide behind an idle one
  * @param poolSlots the calls of a replica that a full connection pool lets run; 0 unless calls wait for one
  */
 public record CallUse(
-        double cpu,
-        double calls,
-        double waitingForCpu,
-        CallHeap.Reading heap,
-        int measuredSlots,
-        double crowding,
-        int poolSlots) {
+        double cpu, double calls, double waitingForCpu, CallHeap.Reading heap, int measuredSlots, int poolSlots) {
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
@@ -33,20 +26,13 @@ public record CallUse(
 
     /** Of one host with one replica, whose calls wait for no pool. */
     public CallUse(double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots) {
-        this(
-                cpu,
-                calls,
-                waitingForCpu,
-                new CallHeap.Reading(heapFill, calls, 1),
-                measuredSlots,
-                crowding(waitingForCpu, calls),
-                0);
+        this(cpu, calls, waitingForCpu, new CallHeap.Reading(heapFill, calls, 1), measuredSlots, 0);
     }
 
     /** For replicas that each have a heap of their own. */
     public CallUse withHeapOfReplica(double fill, double itsCalls) {
         return new CallUse(
-                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, crowding, poolSlots);
+                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots);
     }
 
     private static CallUse of(HostUse host, HostUse.Share share) {
@@ -57,14 +43,9 @@ public record CallUse(
                 share.waitingForCpu(),
                 new CallHeap.Reading(host.collectedHeap(), share.calls(), share.replicas()),
                 share.measuredSlots(),
-                crowding(share.waitingForCpu(), share.calls()),
                 isPoolFull
                         ? (int) Math.max(1, Math.ceil((share.calls() - share.waitingForPool()) / share.replicas()))
                         : 0);
-    }
-
-    private static double crowding(double waitingForCpu, double calls) {
-        return calls > 0 ? Math.min(1, waitingForCpu / calls) : 0;
     }
 
     /** By deployment; those that use next to nothing are missing. */
@@ -78,21 +59,13 @@ public record CallUse(
         return uses;
     }
 
-    /** Estimates the share of the calls that wait longer than that for a CPU. Hosts know only the mean, so waits count as exponential. */
-    double shareWaitingLongerThan(double seconds, double callSeconds) {
-        double meanWait = crowding * callSeconds;
-        return meanWait > 0 ? Math.min(1, waitingForCpu / crowding / calls) * Math.exp(-seconds / meanWait) : 0;
-    }
-
     private CallUse plus(CallUse other) {
-        double waiting = waitingForCpu + other.waitingForCpu;
         return new CallUse(
                 cpu + other.cpu,
                 calls + other.calls,
-                waiting,
+                waitingForCpu + other.waitingForCpu,
                 heap.fill() >= other.heap.fill() ? heap : other.heap,
                 Math.max(measuredSlots, other.measuredSlots),
-                waiting > 0 ? (crowding * waitingForCpu + other.crowding * other.waitingForCpu) / waiting : 0,
                 Math.max(poolSlots, other.poolSlots));
     }
 }

@@ -31,6 +31,7 @@ public final class DeploymentSlots {
 
     private final SlotConfig config;
     private final CallProfile profile = new CallProfile();
+    private CpuHeadroom headroom = new CpuHeadroom();
     private final CallHeap heap = new CallHeap();
 
     /** Null for a fixed number. */
@@ -62,6 +63,7 @@ public final class DeploymentSlots {
         }
         DeploymentSlots next = new DeploymentSlots(changed);
         next.server = server;
+        next.headroom = headroom;
         if (next.measured != null) {
             next.measured.adopt(present());
         }
@@ -74,6 +76,10 @@ public final class DeploymentSlots {
 
     public CallProfile profile() {
         return profile;
+    }
+
+    public CpuHeadroom headroom() {
+        return headroom;
     }
 
     public CallUse use() {
@@ -258,11 +264,6 @@ public final class DeploymentSlots {
                 ? 0
                 : Math.min((1 - coldShare) * use.cpu(), MOST_CPU_PER_CALL * Math.max(1, config.cpu()) * calls)
                         / (FULL_CPU * config.cpu());
-    }
-
-    /** The share of the calls that now wait longer than that for a CPU, inside their slots. */
-    public double shareLateForCpu(double seconds) {
-        return use.shareWaitingLongerThan(seconds, profile.callSeconds());
     }
 
     /** Puts what was measured in front of a policy's state. */

@@ -168,18 +168,6 @@ class DeploymentSlotsTest {
     }
 
     @Test
-    void onlyLongWaitsForACpuMakeCallsLate() {
-        run(30);
-        assertThat(slots.shareLateForCpu(0.1)).isZero();
-
-        slots.setUse(new CallUse(1, 200, 2, 0, 0)); // 2 ms each
-        assertThat(slots.shareLateForCpu(0.1)).isLessThan(1e-9);
-
-        slots.setUse(new CallUse(1, 200, 100, 0, 0)); // 100 ms each
-        assertThat(slots.shareLateForCpu(0.1)).isBetween(0.3, 0.4);
-    }
-
-    @Test
     void theStateOfAnEarlierVersionIsAllThePolicys() {
         byte[] saved = new AdaptiveSizing(0.5, 0.01, 5, 10, 1).save();
 

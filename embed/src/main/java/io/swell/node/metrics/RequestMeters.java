@@ -70,7 +70,7 @@ final class RequestMeters {
                             .register(registry),
                     Buckets.timer(
                                     "swell.request.wait",
-                                    "How long requests waited until a replica was chosen, or until they were given up.",
+                                    "How long requests waited for a slot and for a CPU, or until they were given up.",
                                     deployment)
                             .register(registry),
                     Buckets.timer(

@@ -13,7 +13,7 @@ class KilledReplicasIT {
     private static final String SETTINGS =
             """
             swell.replica-host.resources.cpu = 4
-            swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6 }
+            swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6, share-when-quiet = false }
             """;
 
     @Test

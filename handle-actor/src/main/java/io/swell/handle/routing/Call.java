@@ -43,6 +43,8 @@ public final class Call {
     /** Whether the meter has counted it as over the SLO. */
     private boolean countedLate;
 
+    private long waitedAtReplicaNanos;
+
     /** Null for none. */
     private @Nullable String key;
 
@@ -152,6 +154,22 @@ public final class Call {
         boolean counts = isLate && !countedLate;
         countedLate |= isLate;
         return counts;
+    }
+
+    /**
+     * A replica has answered, where it waited so long for a thread and a CPU.
+     *
+     * @return whether to count it as late now
+     */
+    boolean waitedAtReplica(long nanos, boolean isLate) {
+        waitedAtReplicaNanos = nanos;
+        boolean counts = isLate && !countedLate;
+        countedLate |= isLate;
+        return counts;
+    }
+
+    long waitedAtReplicaNanos() {
+        return waitedAtReplicaNanos;
     }
 
     /** Its first attempt was refused, so its wait goes on. */

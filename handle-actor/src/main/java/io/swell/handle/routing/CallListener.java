@@ -12,10 +12,11 @@ public interface CallListener {
      * A caller has been answered.
      *
      * @param context went along with the request
-     * @param waitedNanos until its first replica was chosen, or all of its time if it had none
+     * @param queuedNanos until its first replica was chosen, or all of its time if it had none
+     * @param atReplicaNanos that it waited there, for a thread and for a CPU
      * @param tookNanos since its arrival
      */
-    void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos);
+    void answered(CallContext context, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos);
 
     /** An attempt has left its replica. With streams, or if the caller gave up, that is later than the answer. */
     default void slotUsed(long forNanos) {}

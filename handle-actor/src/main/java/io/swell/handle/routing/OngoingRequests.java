@@ -12,6 +12,7 @@ import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,17 @@ public final class OngoingRequests {
                 } else {
                     repeat(attempt, CallEvent.RETRY_UNREACHABLE, nowNanos);
                 }
+            }
+        }
+    }
+
+    /** A call is late if its waits for a slot and at its replica together exceed the SLO. To be called before its answer is applied. */
+    void waitedAtReplica(Attempt attempt, long micros, long nowNanos) {
+        if (micros > 0 && attempt.stage() == Stage.SENT) {
+            Call call = attempt.call();
+            long nanos = Math.min(TimeUnit.MICROSECONDS.toNanos(micros), nowNanos - attempt.sentNanos());
+            if (call.waitedAtReplica(nanos, running.isOverSlo(call.waitedNanos(nowNanos) + nanos))) {
+                meter.late(nowNanos);
             }
         }
     }
@@ -355,7 +367,12 @@ public final class OngoingRequests {
     }
 
     private void answer(Call call, RequestOutcome outcome, long nowNanos) {
-        listener.answered(call.context(), outcome, call.waitedNanos(nowNanos), call.ageNanos(nowNanos));
+        listener.answered(
+                call.context(),
+                outcome,
+                call.waitedNanos(nowNanos),
+                call.waitedAtReplicaNanos(),
+                call.ageNanos(nowNanos));
         call.answer(outcome);
     }
 }

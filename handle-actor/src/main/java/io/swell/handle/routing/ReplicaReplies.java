@@ -32,6 +32,7 @@ public final class ReplicaReplies {
             return false;
         }
         notePlace(attempt, reply.inLine(), now);
+        ongoing.waitedAtReplica(attempt, reply.waitedMicros(), now);
         if (reply.streaming()) {
             ongoing.answeredWithStreams(attempt, decoded, now + Nanos.of(dispatcher.settings.abandonInterval()), now);
         } else {
@@ -53,6 +54,7 @@ public final class ReplicaReplies {
             return false;
         }
         notePlace(attempt, reply.inLine(), now);
+        ongoing.waitedAtReplica(attempt, reply.waitedMicros(), now);
         if (reply.errorType().equals(HandlerFailed.REPLICA_STOPPED)) {
             attempt.replica().drains(); // before the controller says so
             if (reply.crashed()) {

@@ -87,7 +87,8 @@ class DrivenHandle implements ReplicaSender, CallListener {
     public void declineSlot(ReplicaId replica) {}
 
     @Override
-    public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {}
+    public void answered(
+            CallContext context, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {}
 
     @Override
     public void happened(CallEvent event) {

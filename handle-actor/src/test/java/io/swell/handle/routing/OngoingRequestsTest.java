@@ -13,6 +13,8 @@ import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
@@ -20,6 +22,7 @@ import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
@@ -38,7 +41,9 @@ class OngoingRequestsTest {
     private final List<String> heard = new ArrayList<>();
     private final DrivenHandle handle = new DrivenHandle() {
         @Override
-        public void answered(CallContext context, RequestOutcome outcome, long waitedNanos, long tookNanos) {
+        public void answered(
+                CallContext context, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {
+            long waitedNanos = queuedNanos + atReplicaNanos;
             heard.add(outcome.getClass().getSimpleName() + " " + waitedNanos / SECOND + " " + tookNanos / SECOND);
         }
     };
@@ -201,6 +206,38 @@ class OngoingRequestsTest {
 
         assertThat(handle.sent).hasSize(4);
         assertThat(load().get(LATE_WAITS)).isOne();
+    }
+
+    @Test
+    void waitsForASlotAndForACpuMakeACallLateTogetherAndOnce() {
+        call(0, 0, 0);
+        completeAfterWaiting(1, 6 * SLO / 10, 7 * SLO / 10);
+        assertThat(load().get(LATE_WAITS)).isZero();
+
+        completeAfterWaiting(2, 4 * SLO / 10, 2 * SLO);
+        assertThat(load().get(LATE_WAITS))
+                .as("the second by both waits, the third for its slot")
+                .isEqualTo(2);
+
+        completeAfterWaiting(3, 2 * SLO, 5 * SLO);
+        assertThat(load().get(LATE_WAITS)).isEqualTo(2);
+        assertThat(heard).containsExactly("Completed 0 0", "Completed 1 2", "Completed 4 5");
+    }
+
+    @Test
+    void aCallThatFailsAfterALongWaitForACpuIsLateToo() {
+        call(0);
+        handle.replies.failed(
+                new RequestFailed(1, "IOException", "", false, false, Optional.empty(), 2 * SLO / 1_000), 3 * SLO);
+
+        assertThat(load().get(LATE_WAITS)).isOne();
+    }
+
+    private void completeAfterWaiting(long id, long waitedNanos, long now) {
+        handle.replies.completed(
+                new RequestCompleted(id, Payload.of("yes"), false, false, waitedNanos / 1_000),
+                () -> new Completed("yes"),
+                now);
     }
 
     @Test

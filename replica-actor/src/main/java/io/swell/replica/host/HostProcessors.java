@@ -94,7 +94,19 @@ final class HostProcessors {
         HostUse use = guard.observe(whole, replicas.isEmpty() ? List.of() : tenants(replicas, active, whole));
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
+        tellWaits(use);
         return withPoolWaits(use);
+    }
+
+    private void tellWaits(HostUse use) {
+        Map<DeploymentId, HostUse.Share> shares = new HashMap<>();
+        use.deployments().forEach(share -> shares.put(share.deployment(), share));
+        for (HostedEntry entry : inventory.all()) {
+            HostUse.Share share = shares.get(entry.replica().deployment());
+            entry.gauge()
+                    .cpuWaits()
+                    .lately(share == null ? 0 : share.calls(), share == null ? 0 : share.waitingForCpu());
+        }
     }
 
     /** Only measured slots need them. */

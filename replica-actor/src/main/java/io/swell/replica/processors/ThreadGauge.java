@@ -157,15 +157,23 @@ public final class ThreadGauge {
         return new Reading(cpu, waited + Math.max(0, runnable - cpu));
     }
 
-    /** The second field of schedstat is the time on a run queue (the kernel's Documentation/scheduler/sched-stats). */
     private static long newlyWaitedNanos(Measured measured, Path schedstat) {
         long before = measured.waitedNanos;
         try {
-            String[] fields = Files.readString(schedstat, US_ASCII).split(" ", -1);
-            measured.waitedNanos = fields.length < 2 ? UNKNOWN : Long.parseLong(fields[1]);
-        } catch (IOException | NumberFormatException e) {
+            measured.waitedNanos = waitIn(Files.readString(schedstat, US_ASCII));
+        } catch (IOException e) {
             measured.waitedNanos = UNKNOWN; // the thread has just ended
         }
         return before == UNKNOWN ? 0 : Math.max(0, measured.waitedNanos - before);
+    }
+
+    /** The second field of schedstat is the time on a run queue (the kernel's Documentation/scheduler/sched-stats); -1 if there is none. */
+    static long waitIn(String schedstat) {
+        String[] fields = schedstat.split(" ", -1);
+        try {
+            return fields.length < 2 ? UNKNOWN : Long.parseLong(fields[1]);
+        } catch (NumberFormatException e) {
+            return UNKNOWN;
+        }
     }
 }

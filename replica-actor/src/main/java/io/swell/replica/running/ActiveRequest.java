@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -20,15 +21,28 @@ final class ActiveRequest extends WorkContext {
     private final Execute execute;
     private final CallGraph graph;
     private final LongSupplier nanoTime;
+    private final CpuWaits.OfCall cpuWait;
     private @Nullable InterceptedRequest intercepted;
     private boolean hasStreamFailed;
 
     /** @param arrivedNanos when it reached the replica's mailbox */
-    ActiveRequest(Execute execute, ReplicaId replica, CallGraph graph, LongSupplier nanoTime, long arrivedNanos) {
+    ActiveRequest(
+            Execute execute,
+            ReplicaId replica,
+            CallGraph graph,
+            LongSupplier nanoTime,
+            long arrivedNanos,
+            CpuWaits waits) {
         super(replica, TRACING.run(replica, execute.context()), nanoTime, arrivedNanos, execute.remaining());
         this.execute = execute;
         this.graph = graph;
         this.nanoTime = nanoTime;
+        this.cpuWait = waits.begin(arrivedNanos, begunNanos());
+    }
+
+    @Override
+    public CpuWaits.OfCall cpuWait() {
+        return cpuWait;
     }
 
     Execute execute() {

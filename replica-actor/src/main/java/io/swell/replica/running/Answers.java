@@ -37,6 +37,15 @@ import java.util.function.LongSupplier;
  */
 public final class Answers {
 
+    /**
+     * What an answer tells the handle beside its result.
+     *
+     * @param inLine whether the handle's process must not send requests until it is offered a slot
+     * @param streaming whether the request keeps its slot for the streams in its response
+     * @param waitedMicros for the replica's thread and for a CPU
+     */
+    record Notes(boolean inLine, boolean streaming, long waitedMicros) {}
+
     private final ReplicaId replica;
     private final Serialization serialization;
     private final PayloadFormat format;
@@ -65,35 +74,29 @@ public final class Answers {
         }
     }
 
-    /**
-     * Sends the response or failure of user code.
-     *
-     * @param inLine whether the handle's process must not send requests until it is offered a slot
-     * @param streaming whether the request keeps its slot for the streams in its response
-     */
-    boolean answer(Execute execute, Outcome outcome, boolean inLine, boolean streaming) {
+    /** Sends the response or failure of user code. */
+    boolean answer(Execute execute, Outcome outcome, Notes notes) {
         Object response = outcome.value();
         Throwable failure = outcome.failure();
         try {
             if (failure != null) {
-                return fail(execute, failure, inLine);
+                return fail(execute, failure, notes);
             } else if (response == null) {
                 return fail(
                         execute,
                         new NullPointerException("the handler answered null; one without a result answers akka.Done"),
-                        inLine);
+                        notes);
             } else {
-                return complete(execute, response, inLine, streaming);
+                return complete(execute, response, notes);
             }
         } catch (ValueTooLarge e) {
-            return undeliverable(execute, HandlerFailed.RESPONSE_TOO_LARGE, e, inLine);
+            return undeliverable(execute, HandlerFailed.RESPONSE_TOO_LARGE, e, notes);
         } catch (Throwable e) { // from the response's serializer
-            return undeliverable(execute, HandlerFailed.RESPONSE_UNSENDABLE, e, inLine);
+            return undeliverable(execute, HandlerFailed.RESPONSE_UNSENDABLE, e, notes);
         }
     }
 
-    private boolean complete(Execute execute, Object response, boolean inLine, boolean streaming)
-            throws NotSerializableException {
+    private boolean complete(Execute execute, Object response, Notes notes) throws NotSerializableException {
         Payload payload = Payload.of(response);
         if (execute.replyTo().path().address().hasLocalScope()) {
             payload = format.local(response);
@@ -101,15 +104,18 @@ public final class Answers {
             payload = payload.encode(serialization);
             Optional<String> tooLarge = channel.whyTooLarge("response", payload.encodedSize());
             if (tooLarge.isPresent()) {
-                return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), inLine);
+                return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), notes);
             }
         }
         return channel.answer(
-                new RequestCompleted(execute.requestId(), payload, inLine, streaming), execute.replyTo(), whenSent);
+                new RequestCompleted(
+                        execute.requestId(), payload, notes.inLine(), notes.streaming(), notes.waitedMicros()),
+                execute.replyTo(),
+                whenSent);
     }
 
     /** Fails a request though its handler has not. */
-    private boolean undeliverable(Execute execute, String errorType, Throwable failure, boolean inLine) {
+    private boolean undeliverable(Execute execute, String errorType, Throwable failure, Notes notes) {
         String event = errorType.equals(HandlerFailed.REQUEST_UNREADABLE)
                 ? "Request cannot be read"
                 : "Response cannot be sent";
@@ -118,16 +124,16 @@ public final class Answers {
                 : Failures.type(failure) + ": " + Failures.message(failure);
         traces.next(nanoTime.getAsLong())
                 .ifPresent(leftOut -> log.undeliverable(event, execute.callId(), leftOut, why));
-        return fail(execute, errorType, why, inLine);
+        return fail(execute, errorType, why, notes);
     }
 
-    private boolean fail(Execute execute, Throwable wrapped, boolean inLine) {
+    private boolean fail(Execute execute, Throwable wrapped, Notes notes) {
         Throwable failure = Failures.unwrap(wrapped);
         if (failure instanceof TryAgain) {
-            return fail(execute, HandlerFailed.TRY_AGAIN, Failures.message(failure), inLine);
+            return fail(execute, HandlerFailed.TRY_AGAIN, Failures.message(failure), notes);
         }
         if (failure instanceof UnreadableRequest) {
-            return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, inLine);
+            return undeliverable(execute, HandlerFailed.REQUEST_UNREADABLE, failure, notes);
         }
         logFailure(execute, failure);
         Optional<Thrown> thrown = execute.method().isEmpty()
@@ -138,7 +144,13 @@ public final class Answers {
                                 : Thrown.of(failure));
         return channel.answer(
                 new RequestFailed(
-                        execute.requestId(), Failures.type(failure), Failures.message(failure), inLine, false, thrown),
+                        execute.requestId(),
+                        Failures.type(failure),
+                        Failures.message(failure),
+                        notes.inLine(),
+                        false,
+                        thrown,
+                        notes.waitedMicros()),
                 execute.replyTo(),
                 whenSent);
     }
@@ -156,9 +168,18 @@ public final class Answers {
                 whenSent);
     }
 
-    private boolean fail(Execute execute, String errorType, String message, boolean inLine) {
+    private boolean fail(Execute execute, String errorType, String message, Notes notes) {
         return channel.answer(
-                new RequestFailed(execute.requestId(), errorType, message, inLine), execute.replyTo(), whenSent);
+                new RequestFailed(
+                        execute.requestId(),
+                        errorType,
+                        message,
+                        notes.inLine(),
+                        false,
+                        Optional.empty(),
+                        notes.waitedMicros()),
+                execute.replyTo(),
+                whenSent);
     }
 
     /** Answers a caller of a replica that runs jobs. */
@@ -166,7 +187,7 @@ public final class Answers {
         if (message instanceof Execute execute) {
             String why = replica.deployment()
                     + " cannot be called: it takes jobs from its queue, or requests at its own port";
-            fail(execute, new UnsupportedOperationException(why), false);
+            fail(execute, new UnsupportedOperationException(why), new Notes(false, false, 0));
         } else if (message instanceof Abandon order) {
             doesNotHave(order);
         }

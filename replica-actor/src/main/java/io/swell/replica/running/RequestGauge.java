@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.processors.BorrowedThreads;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.replica.processors.ThreadGauge;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,7 @@ public final class RequestGauge {
     private final CallingThread thread = new CallingThread();
     private final AtomicLong ended = new AtomicLong();
     private final BorrowedThreads borrowed = new BorrowedThreads();
+    private final CpuWaits cpuWaits = new CpuWaits();
     private final ThreadGauge jobThreads = new ThreadGauge();
     private volatile int ongoing;
     private volatile int allowed = Integer.MAX_VALUE;
@@ -82,6 +84,10 @@ public final class RequestGauge {
         double seconds = busyNanos / 1e9;
         busyNanos = 0;
         return seconds;
+    }
+
+    public CpuWaits cpuWaits() {
+        return cpuWaits;
     }
 
     public BorrowedThreads borrowed() {

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.RequestInterceptor;
 import io.swell.replica.processors.BorrowedThreads;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -218,17 +219,24 @@ final class ServedCalls implements Work {
 
     /** Returns the time when the handler returned. */
     private long run(Execute execute, long nowNanos) {
-        ActiveRequest request =
-                new ActiveRequest(execute, replica, graph, System::nanoTime, mailbox.arrivedNanos(nowNanos));
+        ActiveRequest request = new ActiveRequest(
+                execute,
+                replica,
+                graph,
+                System::nanoTime,
+                mailbox.arrivedNanos(nowNanos),
+                site.gauge().cpuWaits());
         if (!interceptors.isEmpty()) {
             request.interceptWith(interceptors);
         }
         requests.begin(request);
         boolean isChecked = localChecks.begins(execute, nowNanos);
         blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
+        CpuWaits.Span span = request.cpuWait().enter(nowNanos);
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
         long returnedNanos = System.nanoTime();
         blockingCalls.returned(returnedNanos);
+        request.cpuWait().leave(span, outcome.isDone(), returnedNanos);
         if (outcome.isDone()) {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
@@ -263,7 +271,9 @@ final class ServedCalls implements Work {
             request.ended(outcome.failure());
         }
         request.answered();
-        if (!answers.answer(request.execute(), outcome, !isDraining && line.stands(request.execute()), streaming)) {
+        boolean inLine = !isDraining && line.stands(request.execute());
+        long waitedMicros = request.cpuWait().end(System.nanoTime()) / 1_000;
+        if (!answers.answer(request.execute(), outcome, new Answers.Notes(inLine, streaming, waitedMicros))) {
             requests.answerWaits();
         }
     }

@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestContext;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
@@ -154,6 +155,11 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     @Override
     public ReplicaId replica() {
         return replica;
+    }
+
+    /** Null for a job, whose waits no caller counts. */
+    public CpuWaits.@Nullable OfCall cpuWait() {
+        return null;
     }
 
     /** Its part of its trace. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.swell.replica.TestSystems;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.Payload;
@@ -22,7 +23,8 @@ final class ActiveRequestTest {
         TestInbox<HandleCommand> handle = TestInbox.create();
         Execute execute =
                 new Execute(1, Payload.of("text"), remaining, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE);
-        return new ActiveRequest(execute, TestSystems.replica("a"), new CallGraph(), nanos::get, nanos.get());
+        return new ActiveRequest(
+                execute, TestSystems.replica("a"), new CallGraph(), nanos::get, nanos.get(), new CpuWaits());
     }
 
     @Test

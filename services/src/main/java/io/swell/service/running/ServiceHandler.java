@@ -3,8 +3,10 @@ package io.swell.service.running;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.TryAgain;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.replica.running.InterceptedRequest;
 import io.swell.replica.running.MethodHandler;
+import io.swell.replica.running.WorkContext;
 import io.swell.replica.streams.StreamTypes;
 import io.swell.service.HealthCheck;
 import io.swell.service.ServiceMethod;
@@ -155,7 +157,11 @@ final class ServiceHandler implements MethodHandler {
             MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext context) {
         Invocation invocation = new Invocation(method, arguments, responses, context);
         if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
-            threads.execute(() -> context.within(() -> invocation.runUnless(context.isAbandoned())));
+            long handedNanos = System.nanoTime();
+            threads.execute(() -> {
+                invocation.gotThreadAfter(System.nanoTime() - handedNanos);
+                context.within(() -> invocation.runUnless(context.isAbandoned()));
+            });
         } else {
             invocation.run();
         }
@@ -171,11 +177,24 @@ final class ServiceHandler implements MethodHandler {
         private final Responses responses;
         private final RequestContext request;
 
+        /** Null unless the method has a thread of its own. */
+        private CpuWaits.@Nullable OfCall cpuWait;
+
         Invocation(MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext request) {
             this.request = request;
             this.method = method;
             this.arguments = arguments;
             this.responses = responses;
+        }
+
+        void gotThreadAfter(long nanos) {
+            if (request instanceof WorkContext work) {
+                CpuWaits.OfCall wait = work.cpuWait();
+                if (wait != null) {
+                    wait.handedOver(nanos);
+                    cpuWait = wait;
+                }
+            }
         }
 
         /** Returns whether the method ran. */
@@ -203,7 +222,17 @@ final class ServiceHandler implements MethodHandler {
 
         private Invocation invoke() throws ReflectiveOperationException {
             ServiceMethod called = method.method();
-            called.returns().atReplica().answer(this, called.method().invoke(service, arguments));
+            CpuWaits.OfCall wait = cpuWait;
+            CpuWaits.Span span = wait == null ? null : wait.enter(System.nanoTime());
+            Object result;
+            try {
+                result = called.method().invoke(service, arguments);
+            } finally {
+                if (wait != null && span != null) {
+                    wait.leave(span, true, System.nanoTime());
+                }
+            }
+            called.returns().atReplica().answer(this, result);
             return this;
         }
 

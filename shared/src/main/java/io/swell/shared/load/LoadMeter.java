@@ -81,6 +81,13 @@ public final class LoadMeter {
         end(next);
     }
 
+    /** A running request has turned out to be late, since it also waited at its replica. */
+    public void late(long nowNanos) {
+        int next = begin(nowNanos);
+        values[LATE_WAITS]++;
+        end(next);
+    }
+
     /** An assigned request was refused by its replica and waits again. */
     public void returned(long nowNanos) {
         int next = begin(nowNanos);

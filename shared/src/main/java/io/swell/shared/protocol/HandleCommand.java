@@ -61,10 +61,24 @@ public sealed interface HandleCommand {
      * @param inLine whether the replica's next slots are reserved: this process must not send it requests until it
      *     receives a {@link SlotOffered}
      * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
+     * @param waitedMicros how long the request waited for the replica's thread and for a CPU; 0 from a node before version 0.6
      */
     record RequestCompleted(
-            long requestId, Payload response, boolean inLine, @JsonInclude(Include.NON_DEFAULT) boolean streaming)
-            implements HandleCommand, WireMessage {}
+            long requestId,
+            Payload response,
+            boolean inLine,
+            @JsonInclude(Include.NON_DEFAULT) boolean streaming,
+            @JsonInclude(Include.NON_DEFAULT) long waitedMicros)
+            implements HandleCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public RequestCompleted {}
+
+        /** Of a request that has not waited. */
+        public RequestCompleted(long requestId, Payload response, boolean inLine, boolean streaming) {
+            this(requestId, response, inLine, streaming, 0);
+        }
+    }
 
     /**
      * User code failed, or the request or response could not be encoded or decoded.
@@ -72,6 +86,7 @@ public sealed interface HandleCommand {
      * @param inLine as in {@link RequestCompleted}
      * @param crashed whether the replica itself has failed, perhaps because of this request
      * @param thrown what a method of a service threw
+     * @param waitedMicros as in {@link RequestCompleted}
      */
     record RequestFailed(
             long requestId,
@@ -79,11 +94,23 @@ public sealed interface HandleCommand {
             String message,
             boolean inLine,
             @JsonInclude(Include.NON_DEFAULT) boolean crashed,
-            @JsonInclude(Include.NON_ABSENT) Optional<Thrown> thrown)
+            @JsonInclude(Include.NON_ABSENT) Optional<Thrown> thrown,
+            @JsonInclude(Include.NON_DEFAULT) long waitedMicros)
             implements HandleCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestFailed {}
+
+        /** Of a request that has not waited. */
+        public RequestFailed(
+                long requestId,
+                String errorType,
+                String message,
+                boolean inLine,
+                boolean crashed,
+                Optional<Thrown> thrown) {
+            this(requestId, errorType, message, inLine, crashed, thrown, 0);
+        }
 
         /** A failure of the request only. */
         public RequestFailed(long requestId, String errorType, String message, boolean inLine) {

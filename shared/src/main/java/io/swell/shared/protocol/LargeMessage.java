@@ -19,7 +19,8 @@ public sealed interface LargeMessage extends WireMessage {
                             completed.requestId(),
                             completed.response().withArrays(arrays),
                             completed.inLine(),
-                            completed.streaming()),
+                            completed.streaming(),
+                            completed.waitedMicros()),
                     handle);
         }
     }

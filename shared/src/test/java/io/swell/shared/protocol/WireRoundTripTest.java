@@ -199,8 +199,9 @@ class WireRoundTripTest {
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
-                        prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming]",
-                        prefix + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown]",
+                        prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros]",
+                        prefix
+                                + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed]",

@@ -124,6 +124,13 @@ final class SwellScaler implements Scaler {
     }
 
     @Override
+    public void waitedForCpu(double now, double forSlot, double forCpu) {
+        if (forSlot <= sloWait && forSlot + forCpu > sloWait) {
+            meter.late(nanos(now));
+        }
+    }
+
+    @Override
     public void ended(double now) {
         meter.completed(nanos(now));
     }

@@ -1,0 +1,126 @@
+package io.swell.replica.processors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CpuWaitsTest {
+
+    private static final long MILLI = 1_000_000;
+
+    private final AtomicLong kernel = new AtomicLong();
+    private final AtomicLong readings = new AtomicLong();
+    private final CpuWaits waits = new CpuWaits(
+            () -> {
+                readings.incrementAndGet();
+                return kernel.get();
+            },
+            new AtomicLong(System.nanoTime()));
+
+    private long now = System.nanoTime();
+
+    /** Returns the wait that its answer carries. */
+    private long call(long tookNanos, long waitedNanos, boolean hasAnswer) {
+        CpuWaits.OfCall call = waits.begin(now, now);
+        CpuWaits.Span span = call.enter(now);
+        kernel.addAndGet(waitedNanos);
+        now += tookNanos;
+        call.leave(span, hasAnswer, now);
+        return call.end(now);
+    }
+
+    @Test
+    void aSlowCallGetsTheWaitOfItsOwnThread() {
+        call(100 * MILLI, 0, true);
+        waits.lately(10, 5);
+
+        assertThat(call(900 * MILLI, 700 * MILLI, true)).isEqualTo(700 * MILLI);
+        assertThat(call(900 * MILLI, 0, true))
+                .as("it waited for something else")
+                .isZero();
+    }
+
+    @Test
+    void quickCallsCostNoReading() {
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(call(MILLI / 10, MILLI / 20, true)).isZero();
+        }
+
+        assertThat(readings).hasValue(0);
+    }
+
+    @Test
+    void manyCallsCostFewReadings() {
+        call(100 * MILLI, 0, true);
+        for (int i = 0; i < 100_000; i++) {
+            call(MILLI / 100, 0, true);
+        }
+
+        assertThat(readings.get()).as("in a second").isBetween(400L, 1_100L);
+    }
+
+    @Test
+    void aCallThatOtherThreadsFinishIsChargedTheShareOfAllCalls() {
+        call(100 * MILLI, 0, true);
+        waits.lately(10, 2.5);
+
+        assertThat(call(800 * MILLI, 0, false)).isEqualTo(200 * MILLI);
+    }
+
+    @Test
+    void waitsInTheMailboxAndForAThreadCountOnAnySystem() {
+        CpuWaits.OfCall call = new CpuWaits(() -> -1, new AtomicLong()).begin(now - 30 * MILLI, now);
+        call.handedOver(50 * MILLI);
+
+        assertThat(call.end(now + 200 * MILLI)).isEqualTo(80 * MILLI);
+    }
+
+    @Test
+    void callsThatShareTheCpusWaitForMostOfTheirTime() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/thread-self/schedstat")), "only Linux counts the wait");
+        CpuWaits real = new CpuWaits();
+        real.begin(now - 100 * MILLI, now - 100 * MILLI).end(now);
+        int calls = Math.min(100, 6 * Runtime.getRuntime().availableProcessors());
+        assumeTrue(calls >= 6 * Runtime.getRuntime().availableProcessors());
+        CyclicBarrier together = new CyclicBarrier(calls);
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        Callable<Long> computing = () -> {
+            together.await();
+            long began = System.nanoTime();
+            CpuWaits.OfCall call = real.begin(began, began);
+            CpuWaits.Span span = call.enter(began);
+            long until = threads.getCurrentThreadCpuTime() + 50 * MILLI;
+            while (threads.getCurrentThreadCpuTime() < until) {
+                Thread.onSpinWait();
+            }
+            call.leave(span, true, System.nanoTime());
+            return call.end(System.nanoTime());
+        };
+        ExecutorService pool = Executors.newFixedThreadPool(calls);
+        try {
+            List<Future<Long>> done =
+                    pool.invokeAll(Stream.generate(() -> computing).limit(calls).toList());
+            long waited = 0;
+            for (Future<Long> each : done) {
+                waited += each.get();
+            }
+
+            assertThat(waited).isGreaterThan(calls * 50 * MILLI);
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+}
