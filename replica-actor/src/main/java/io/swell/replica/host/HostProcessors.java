@@ -1,5 +1,6 @@
 package io.swell.replica.host;
 
+import io.swell.replica.processors.ChildProcesses;
 import io.swell.replica.processors.JvmThreads;
 import io.swell.replica.processors.PoolWaits;
 import io.swell.replica.processors.ProcessGauge;
@@ -55,6 +56,7 @@ final class HostProcessors {
 
     private final ProcessGauge process;
     private final JvmThreads jvm = new JvmThreads();
+    private final ChildProcesses children = new ChildProcesses();
     private final ProcessorGuard guard;
     private final ServiceThreads services;
     private final ReplicaInventory inventory;
@@ -95,7 +97,8 @@ final class HostProcessors {
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
         tellWaits(use);
-        return withPoolWaits(use);
+        return withPoolWaits(use)
+                .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
     }
 
     private void tellWaits(HostUse use) {

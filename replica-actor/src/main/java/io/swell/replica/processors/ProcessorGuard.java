@@ -2,6 +2,7 @@ package io.swell.replica.processors;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,10 @@ import java.util.OptionalInt;
  *
  * <p>When too many wait, deployments that use more than they declare get a limit on their requests at once. Each reading
  * moves the limit so that a few threads per processor stay runnable, which keeps the processors busy. Requests that
- * mostly wait for something else thus keep their slots. Pure; one thread only.
+ * mostly wait for something else thus keep their slots.
+ *
+ * <p>A deployment that bursts is limited much sooner, if it delays neighbours that stay within their usual use. It then gets the processors
+ * that they leave, and its further requests wait at their callers or go to other nodes. Pure; one thread only.
  */
 public final class ProcessorGuard {
 
@@ -29,6 +33,12 @@ public final class ProcessorGuard {
 
     /** Share of its processors from which a process is busy. */
     private static final double BUSY = 0.9;
+
+    /** Readings over which a deployment's usual use is averaged: long enough for a node to start. */
+    private static final int USUAL_READINGS = 600;
+
+    /** Share of the processors by which a deployment that bursts exceeds its usual use. */
+    private static final double BURST = 0.25;
 
     private static final double WEIGHT = HostUse.READING_WEIGHT;
 
@@ -88,6 +98,8 @@ public final class ProcessorGuard {
     private final boolean mayLimit;
     private final Lasting usedUp = new Lasting();
     private Map<DeploymentId, Followed> followed = Map.of();
+    private final Map<DeploymentId, Double> usual = new HashMap<>();
+    private int readings;
     private double cpu;
 
     /** @param mayLimit false to measure only */
@@ -113,6 +125,9 @@ public final class ProcessorGuard {
         List<Tenant> culprits =
                 mayLimit && computes && waiting > CROWDED * whole ? culprits(tenants, aim, process) : List.of();
 
+        Map<DeploymentId, Double> yielding = mayLimit && computes ? yielding(tenants, process) : Map.of();
+        learnUsualUse(tenants);
+
         Map<DeploymentId, Followed> next = new HashMap<>();
         for (Tenant tenant : tenants) {
             Followed its = followed.getOrDefault(tenant.deployment(), new Followed());
@@ -124,8 +139,10 @@ public final class ProcessorGuard {
             its.measuredSlots = tenant.measuredSlots();
             boolean isBystander = isBystander(tenant, process);
             its.starved.observe(isStarved(tenant, process));
-            if (its.limit > 0 || (culprits.contains(tenant) && !isBystander && tenant.slots() > 0)) {
-                its.limit = nextLimit(its.limit, tenant, computes && !isBystander ? aim : Double.POSITIVE_INFINITY);
+            boolean isCulprit = culprits.contains(tenant) || yielding.containsKey(tenant.deployment());
+            if (its.limit > 0 || (isCulprit && !isBystander && tenant.slots() > 0)) {
+                double itsAim = Math.min(aim, yielding.getOrDefault(tenant.deployment(), aim));
+                its.limit = nextLimit(its.limit, tenant, computes && !isBystander ? itsAim : Double.POSITIVE_INFINITY);
             }
             next.put(tenant.deployment(), its);
         }
@@ -134,6 +151,49 @@ public final class ProcessorGuard {
         usedUp.observe(isBusy(process) || tenants.stream().anyMatch(each -> isStarved(each, process)));
         return new HostUse(
                 process.processors(), rounded(cpu), usedUp.holds, process.heapMib(), process.maxHeapMib(), shares());
+    }
+
+    /**
+     * The deployments whose bursts must leave room for their neighbours, each with the threads that it may keep runnable. A burst shows
+     * in the CPU that is used: the threads of a delayed neighbour pile up too.
+     */
+    private Map<DeploymentId, Double> yielding(List<Tenant> tenants, ProcessGauge.Reading process) {
+        List<Tenant> bursting = new ArrayList<>();
+        ThreadGauge.Reading neighbours = ThreadGauge.Reading.IDLE;
+        double waiting = 0;
+        boolean hasNeighbours = false;
+        for (Tenant tenant : tenants) {
+            Followed its = followed.get(tenant.deployment());
+            double used = its == null ? 0 : its.cpu;
+            waiting += tenant.threads().waiting();
+            if (used > usual.getOrDefault(tenant.deployment(), 0.0) + BURST * process.processors()) {
+                bursting.add(tenant);
+            } else {
+                hasNeighbours |= its != null && its.isNotable();
+                neighbours = neighbours.plus(
+                        new ThreadGauge.Reading(used, tenant.threads().waiting()));
+            }
+        }
+        double whole = Math.ceil(process.processors());
+        boolean areDelayed = isBusy(process) && waiting >= whole && neighbours.waiting() > neighbours.cpu() / 2;
+        double left = (process.processors() - neighbours.cpu()) / Math.max(1, bursting.size());
+        Map<DeploymentId, Double> aims = new HashMap<>();
+        for (Tenant tenant : hasNeighbours ? bursting : List.<Tenant>of()) {
+            double itsAim = Math.ceil(Math.max(1, Math.max(left, usual.getOrDefault(tenant.deployment(), 0.0))));
+            if (limit(tenant.deployment()).isPresent()
+                    || (areDelayed && tenant.threads().runnable() > itsAim)) {
+                aims.put(tenant.deployment(), itsAim);
+            }
+        }
+        return aims;
+    }
+
+    /** A new node takes the plain mean of what it has seen. */
+    private void learnUsualUse(List<Tenant> tenants) {
+        readings = Math.min(USUAL_READINGS, readings + 1);
+        usual.values().removeIf(mean -> mean < 1e-6);
+        usual.replaceAll((deployment, mean) -> mean - mean / readings);
+        tenants.forEach(each -> usual.merge(each.deployment(), each.threads().cpu() / readings, Double::sum));
     }
 
     /** Whether its calls wait for something else, in a process that is half idle: other processes then crowd the machine. */

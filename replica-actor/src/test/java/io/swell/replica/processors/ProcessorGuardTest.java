@@ -45,6 +45,55 @@ class ProcessorGuardTest {
         assertThat(guard.limit(HEAVY)).hasValue(8);
     }
 
+    /**
+     * Plays seconds in which {@code heavy} computes in so many calls as it may, beside a neighbour that needs half a processor. Returns
+     * how many times as long the neighbour's calls took at the end.
+     */
+    private double playBurst(int seconds, int calls) {
+        double slowdown = 1;
+        for (int second = 0; second < seconds; second++) {
+            int running = Math.min(calls, guard.limit(HEAVY).orElse(calls));
+            slowdown = Math.max(1, running / 1.5);
+            double cpu = running / slowdown;
+            observe(
+                    1,
+                    cpu + 0.5,
+                    tenant(HEAVY, running, 0.5, cpu, running - cpu),
+                    tenant(OTHER, (int) Math.ceil(0.5 * slowdown), 0.5, 0.5, 0.5 * (slowdown - 1)));
+        }
+        return slowdown;
+    }
+
+    @Test
+    void aBurstGetsTheProcessorsThatItsNeighboursLeave() {
+        playBurst(300, 0);
+
+        assertThat(playBurst(1, 10)).isGreaterThan(6);
+        assertThat(playBurst(4, 10)).isLessThan(1.5);
+        assertThat(playBurst(60, 10)).isLessThan(1.5);
+        assertThat(guard.limit(HEAVY)).hasValue(2);
+        assertThat(guard.limit(OTHER)).isEmpty();
+
+        playBurst(10, 0);
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
+    @Test
+    void aLoadThatLastsIsUsualInTheEnd() {
+        playBurst(600, 0);
+        playBurst(1_200, 6);
+
+        assertThat(guard.limit(HEAVY).orElse(6)).isGreaterThan(2);
+    }
+
+    @Test
+    void aBurstWithoutNeighboursHasItsNodeToItself() {
+        observe(300, 0.1, tenant(HEAVY, 1, 0.5, 0.1, 0));
+        observe(30, 2, tenant(HEAVY, 10, 0.5, 2, 8));
+
+        assertThat(guard.limit(HEAVY)).isEmpty();
+    }
+
     @Test
     void claimsNoLimitForReplicasThatCannotObeyOne() {
         observe(1, 2, new Tenant(HEAVY, 20, 0, 0, 100, 0.1, new ThreadGauge.Reading(1.9, 98)));

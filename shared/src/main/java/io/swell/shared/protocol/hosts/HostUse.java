@@ -9,7 +9,7 @@ import java.util.List;
  * What a host's process has really used in the last seconds, whatever its replicas declare.
  *
  * @param processors that it may use, inside a container's limit
- * @param cpu processors that it used
+ * @param cpu processors that it and its child processes used
  * @param usedUp whether it has used nearly all, or the threads of its replicas have waited for one
  * @param heapMib in use, garbage included
  * @param deployments those that used most, heaviest first
@@ -38,6 +38,12 @@ public record HostUse(
 
     public HostUse withDeployments(List<Share> shares) {
         return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, shares, collectedHeap);
+    }
+
+    /** With the use of the processes that the host has started. */
+    public HostUse plusCpu(double more) {
+        double sum = Math.max(cpu, Math.min(processors, cpu + Math.round(1_000 * more) / 1_000.0));
+        return new HostUse(processors, sum, usedUp, heapMib, maxHeapMib, deployments, collectedHeap);
     }
 
     public HostUse withCollectedHeap(double share) {

@@ -1,0 +1,26 @@
+package io.swell.replica.processors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+class ChildProcessesTest {
+
+    private final ChildProcesses children = new ChildProcesses();
+
+    @Test
+    void aChildCountsThoughItHasEndedBetweenTwoReadings() throws Exception {
+        assertThat(children.read(4, true)).isZero();
+
+        // The kernel ends it after one second of CPU time, however busy the machine is.
+        new ProcessBuilder("sh", "-c", "ulimit -c 0; ulimit -t 1; while :; do :; done")
+                .start()
+                .waitFor();
+
+        assertThat(children.read(4, true)).isGreaterThan(0.2);
+        assertThat(children.read(4, false)).as("no replica works").isZero();
+    }
+}
