@@ -38,6 +38,9 @@ final class PoolText {
         List<String> lines = new ArrayList<>();
         for (PoolStatus pool : nodes.pools()) {
             lines.add(size(pool));
+            if (!pool.reason().isEmpty()) {
+                lines.add(printable(pool.reason()));
+            }
             lines.add(String.format(
                     Locale.ROOT,
                     "provider %s, %d to %d nodes; a node starts in %s; spare capacity of %.1f nodes",

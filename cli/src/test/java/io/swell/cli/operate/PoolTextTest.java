@@ -11,6 +11,7 @@ import io.swell.shared.protocol.NodesStatus.Usage;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PoolTextTest {
@@ -36,6 +37,7 @@ class PoolTextTest {
     @Test
     void explainSaysWhyEachNodeStaysAndWhatWasPaidFor() throws Exception {
         assertThat(text(OperatorRequest.explainNodes(), USAGE).stream().map(line -> line.replaceAll(" +", " ")))
+                .containsSequence("pool general has 2 nodes and needs 3", "1.0 CPUs are in use")
                 .containsSequence(
                         "a 10.0.0.1:25520 open 3 75 % web fits nowhere else", "b - starting 0 0 % was ordered 5 s ago")
                 .containsSequence(
@@ -61,7 +63,22 @@ class PoolTextTest {
                 new NodeStatus("a", "10.0.0.1:25520", "open", 3, 0.75, "web fits nowhere else"),
                 new NodeStatus("b", "", "starting", 0, 0, "was ordered 5 s ago"));
         PoolStatus pool = new PoolStatus(
-                "general", "kubernetes", 0, 9, 2, 3, 0.5, 60_000, "", List.of("exceeded quota"), nodes, usage);
+                "general",
+                "kubernetes",
+                0,
+                9,
+                2,
+                3,
+                0.5,
+                60_000,
+                "",
+                List.of("exceeded quota"),
+                nodes,
+                usage,
+                NodesStatus.Timeline.EMPTY,
+                Optional.empty(),
+                Optional.empty(),
+                "1.0 CPUs are in use");
         NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is requested for llm"));
         return request.text()
                 .of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status, List.of())), ZoneOffset.UTC);

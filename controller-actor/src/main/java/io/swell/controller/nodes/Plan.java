@@ -97,7 +97,10 @@ record Plan(
                         .limit(mostNodes)
                         .toList(),
                 ledger.usage(),
-                ledger.timeline());
+                ledger.timeline(),
+                Optional.empty(),
+                Optional.empty(),
+                SizeText.of(pool, layout, wanted(pool)));
     }
 
     /** The time until the pool's next node should join; empty if none is on its way, or the pool has trouble. */

@@ -301,6 +301,31 @@ class CpuReservationsTest {
     }
 
     @Test
+    void thePoolsReasonNamesUseReserveAndNodes() {
+        start(1, POOL + "deployments.d0.autoscaling { max-replicas = 8, target-ongoing-requests = 5 }");
+        play(60, deployment -> 0);
+        play(1_200, deployment -> 40, 0.05, 0);
+
+        assertThat(cluster.pool().reason())
+                .matches("2.0 CPUs are in use and (1.[4-9]|2.0) in reserve, which takes 2 nodes of 2 CPUs");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "node-pools.general.min-nodes = 3 | 3 nodes because min-nodes is 3",
+                "node-pools.general.spare = 1 | 2 nodes with its spare capacity",
+                "node-pools.general.resources.memory = 2G, deployment-defaults.resources.memory = 1G | 2 nodes for the replicas' memory"
+            })
+    void thePoolsReasonSaysWhatElseNeedsNodes(String setting, String needs) {
+        start(4, POOL + setting);
+        play(120, deployment -> 0);
+
+        assertThat(cluster.pool().reason()).endsWith("which takes 1 node of 2 CPUs; the pool needs " + needs);
+    }
+
+    @Test
     void theReplicasThatABurstAddsWaitForNodesOfTheirOwn() {
         start(
                 2,

@@ -21,9 +21,10 @@ export function poolCard(name, confirm) {
   const progress = h("span", { class: "held" });
   const cancel = h("button", { onclick: () => confirm("cancel-roll", name) }, "Cancel the roll …");
   const orders = h("div", { class: "orders" }, progress, cancel, h("button", { onclick: () => confirm("roll", name) }, "Roll …"));
+  const reason = h("p", { class: "reason" });
   const cost = h("div", { class: "cost" });
   const nodes = nodeTable(confirm);
-  const element = h("section", { class: "card pool", "aria-label": "Pool " + name }, h("h2", {}, "Pool " + name, facts), orders, cost, nodes.element);
+  const element = h("section", { class: "card pool", "aria-label": "Pool " + name }, h("h2", {}, "Pool " + name, facts), orders, reason, cost, nodes.element);
 
   /**
    * @param {Pool} pool
@@ -32,6 +33,8 @@ export function poolCard(name, confirm) {
   function update(pool, at) {
     const takesOrders = Boolean(pool.settings) && !pool.managedBy;
     say(facts, summary(pool));
+    say(reason, pool.reason ? pool.reason[0].toUpperCase() + pool.reason.slice(1) + "." : "");
+    reason.hidden = !pool.reason;
     say(progress, pool.roll ? rolling(pool.roll) : "");
     progress.classList.toggle("bad", Boolean(pool.roll?.stopped));
     orders.hidden = !takesOrders;

@@ -109,6 +109,7 @@
  * @property {{stepSeconds: number, paid: number[], used: number[]}} timeline
  * @property {{version: string, revision: number}} [settings]
  * @property {Roll} [roll]
+ * @property {string} [reason] its size in one sentence
  */
 
 /** @typedef {{header: Header, nodes: ClusterNode[], pools: {pools: Pool[]} | null, indispensable: string[]}} Nodes */

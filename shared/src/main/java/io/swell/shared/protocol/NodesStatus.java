@@ -32,6 +32,7 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param troubles why it does not get the nodes that it needs, or cannot remove one
      * @param nodes in order of id; of very large pools only the first
      * @param roll empty unless its nodes are being replaced, or that has stopped
+     * @param reason its size in one sentence: the CPUs in use, their reserve, and the nodes; empty from a controller before version 0.6
      */
     public record PoolStatus(
             String name,
@@ -48,7 +49,47 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
             Usage usage,
             Timeline timeline,
             @JsonInclude(Include.NON_ABSENT) Optional<PoolSettings> settings,
-            @JsonInclude(Include.NON_ABSENT) Optional<RollStatus> roll) {
+            @JsonInclude(Include.NON_ABSENT) Optional<RollStatus> roll,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String reason) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        public PoolStatus {}
+
+        /** Without a reason. */
+        public PoolStatus(
+                String name,
+                String provider,
+                int minNodes,
+                int maxNodes,
+                int count,
+                int wanted,
+                double spare,
+                long startMillis,
+                String managedBy,
+                List<String> troubles,
+                List<NodeStatus> nodes,
+                Usage usage,
+                Timeline timeline,
+                Optional<PoolSettings> settings,
+                Optional<RollStatus> roll) {
+            this(
+                    name,
+                    provider,
+                    minNodes,
+                    maxNodes,
+                    count,
+                    wanted,
+                    spare,
+                    startMillis,
+                    managedBy,
+                    troubles,
+                    nodes,
+                    usage,
+                    timeline,
+                    settings,
+                    roll,
+                    "");
+        }
 
         /** Without settings and roll. */
         public PoolStatus(
@@ -130,7 +171,8 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
                     usage,
                     timeline,
                     Optional.of(newSettings),
-                    newRoll);
+                    newRoll,
+                    reason);
         }
     }
 

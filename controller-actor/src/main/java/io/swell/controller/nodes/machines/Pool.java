@@ -389,13 +389,16 @@ public final class Pool {
             return Optional.of(
                     new StayReason(roster.find(host.node().id()) == null ? Cause.UNLISTED : Cause.SHARED_ID));
         }
-        if (open > fewestNodes()) {
-            return Optional.empty();
-        }
+        return open > fewestNodes() ? Optional.empty() : Optional.of(whyFewest());
+    }
+
+    /** What sets {@link #fewestNodes}. */
+    public StayReason whyFewest() {
         if (providersMinimum > config.minNodes() && providersMinimum >= kept) {
-            return Optional.of(new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum));
+            return new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum);
         }
-        return config.minNodes() >= kept ? Optional.of(new StayReason(Cause.MIN_NODES, config.minNodes())) : keptFor;
+        return keptFor.filter(any -> kept > config.minNodes())
+                .orElse(new StayReason(Cause.MIN_NODES, config.minNodes()));
     }
 
     public long keepEmptyMicros() {

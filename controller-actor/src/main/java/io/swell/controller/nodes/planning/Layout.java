@@ -200,6 +200,15 @@ public final class Layout {
         return !growth(pool).denied.isEmpty();
     }
 
+    /** Whether replicas are planned on nodes of the pool that have not joined. */
+    public boolean awaitsReplicas(Pool pool) {
+        Growth growth = growth(pool);
+        return Stream.of(growth.coming, growth.doubtful, growth.added, growth.denied)
+                .flatMap(List::stream)
+                .flatMap(room -> room.neededFor().stream())
+                .anyMatch(purpose -> purpose.cause() == Cause.FOR_REPLICAS);
+    }
+
     Spread spread() {
         if (spread == null) {
             spread = new Spread(open);
