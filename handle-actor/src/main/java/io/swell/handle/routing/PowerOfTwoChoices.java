@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.handle.statistics.SlowStart;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -40,7 +41,7 @@ final class PowerOfTwoChoices {
                 continue;
             }
             if (first != null) {
-                return lessLoaded(first, candidate);
+                return lessLoaded(first, candidate, random);
             }
             first = candidate;
         }
@@ -68,10 +69,12 @@ final class PowerOfTwoChoices {
         if (first == null || second == null) {
             return first;
         }
-        return random.nextBoolean() ? lessLoaded(first, second) : lessLoaded(second, first);
+        return random.nextBoolean() ? lessLoaded(first, second, random) : lessLoaded(second, first, random);
     }
 
-    private static ReplicaLoad lessLoaded(ReplicaLoad first, ReplicaLoad second) {
-        return second.reserved() < first.reserved() ? second : first;
+    private static ReplicaLoad lessLoaded(ReplicaLoad first, ReplicaLoad second, RandomGenerator random) {
+        int more = second.reserved() - first.reserved();
+        SlowStart start = second.score().slowStart();
+        return more < 0 || (more == 0 && start != null && start.winsTie(random.nextDouble())) ? second : first;
     }
 }

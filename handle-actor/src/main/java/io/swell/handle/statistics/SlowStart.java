@@ -23,6 +23,12 @@ public final class SlowStart {
 
     private static final double KEEPS_UP = 1.25;
 
+    /** From here on, its host may count it as warm. */
+    private static final double NEARLY_WARM = 2;
+
+    /** Warm replicas must keep some calls, since theirs give the usual time. */
+    private static final double TIES_WON = 0.75;
+
     /** Of the latest call in the mean. The mean is geometric, so that a single large request changes little. */
     private static final double WEIGHT = 0.25;
 
@@ -71,6 +77,14 @@ public final class SlowStart {
     public synchronized boolean takes(double lot, int concurrent, long usualNanos) {
         begin(usualNanos);
         return concurrent < window && lot * slowness < KEEPS_UP;
+    }
+
+    /**
+     * Whether it gets a call that an equally busy replica was drawn for. The JIT compiler works only as calls come, so it must get
+     * most of them before it takes over all. At a small share the compiler is idle long before its work is done.
+     */
+    public synchronized boolean winsTie(double lot) {
+        return slowness <= NEARLY_WARM && lot < TIES_WON;
     }
 
     /** The share of the keys never falls, so each key moves to the replica once, and has its old cache until then. */

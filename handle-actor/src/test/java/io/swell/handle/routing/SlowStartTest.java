@@ -108,6 +108,15 @@ final class SlowStartTest {
         assertThat(pair.steady(3_000, 2)).isBetween(0.45, 0.55);
     }
 
+    @Test
+    void aNearlyWarmReplicaGetsMostCallsOfALightLoadUntilItIsWarm() {
+        Pair pair = new Pair(5, 1);
+        assertThat(pair.steady(50, 20)).isBetween(0.8, 0.95);
+
+        pair.cold.setWarming(false);
+        assertThat(pair.steady(50, 20)).isBetween(0.4, 0.6);
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 0.4, 0.6", "4, 0.02, 0.2"})
     void longCallsGoToANewReplicaByItsSpeedFromTheFirstMinuteOn(int slowness, double least, double most) {
