@@ -24,7 +24,7 @@ public final class PresentNeed {
 
     private double sinceQueueSeconds = Double.POSITIVE_INFINITY;
 
-    /** For how long replicas have had all their slots. The sizing needs a moment to learn of a new limit. */
+    /** For how long replicas have had all their slots. The sizing needs minutes to learn the peaks and errors of the load at a new limit. */
     private double reachedSeconds = Double.POSITIVE_INFINITY;
 
     /**
@@ -46,6 +46,6 @@ public final class PresentNeed {
         double level = Math.max(demand.inService(), Math.max(withQueue.highest(), calm.highest()));
         double reserve = Math.sqrt(level); // the standard deviation of random arrivals
         double toDrain = interval.waitingNow() * Math.min(1, demand.serviceSeconds() / DRAIN_SECONDS);
-        return reachedSeconds > QUEUE_SECONDS ? 0 : WholeReplicas.up((level + reserve + toDrain) / slots);
+        return reachedSeconds > CALM_SECONDS ? 0 : WholeReplicas.up((level + reserve + toDrain) / slots);
     }
 }
