@@ -15,6 +15,9 @@ public final class DeploymentSlots {
     /** CPU use beyond this for each running call is a replica's own work, which more replicas would only multiply. */
     private static final double MOST_CPU_PER_CALL = 4;
 
+    /** Calls that wait for a CPU for this share of their time would look contended in a trial. They need replicas, not a ceiling. */
+    private static final double MISLEADING_CPU_WAIT = 0.15;
+
     private static final long SHORTEST_WINDOW_MICROS = 900_000;
 
     /** Long calls cause no load reports. */
@@ -177,7 +180,8 @@ public final class DeploymentSlots {
             slots.fitPool(use.poolSlots());
         }
         double drainSeconds = window.seconds() * now.queued() / Math.max(0, before.queued() - now.queued());
-        slots.watch(window, now.replicas(), mayTry ? drainSeconds : 0, mayTry && coldShare == 0);
+        boolean isCpuShort = use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls();
+        slots.watch(window, now.replicas(), mayTry ? drainSeconds : 0, mayTry && coldShare == 0 && !isCpuShort);
         stuckSeconds = slots.present() > earlier ? 0 : stuckSeconds;
     }
 

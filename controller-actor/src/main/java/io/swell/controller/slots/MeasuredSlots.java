@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  *       are full all the same get a {@link SlotTrial}. While calls are overdue, a replica takes 5.
  *   <li><b>Failures count.</b> If more calls fail than usual, or none ends, the concurrency that last worked becomes a ceiling. Calls that
  *       fail there too do not fail because of the slots.
- *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts or a trial show that they wait for each other, the concurrency that
- *       gives the full throughput becomes a ceiling.
- *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots change nothing.
+ *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or the removal of replicas ({@link Crowding})
+ *       show that they wait for each other, the concurrency that gives the full throughput becomes a ceiling.
+ *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots or a short queue take no slot away.
  *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a {@link Ceiling} fades.
  * </ol>
  */
@@ -36,6 +36,7 @@ final class MeasuredSlots {
     private final int bound;
     private final UsualTime usual = new UsualTime();
     private final FailureAlarm alarm = new FailureAlarm();
+    private final Crowding crowding = new Crowding();
     private final Ceiling byFailures = new Ceiling(0);
 
     /** Finding it again delays calls, so it fades slowly. */
@@ -50,7 +51,6 @@ final class MeasuredSlots {
     /** The highest recent concurrency of a replica that served well. */
     private double worked;
 
-    private double recentConcurrency;
     private double recentRate;
     private double silentSeconds;
     private @Nullable SlotTrial trial;
@@ -120,7 +120,11 @@ final class MeasuredSlots {
     /** Hosts have seen calls wait for a connection while so many ran. A pool that was still opening its connections must not count. */
     void fitPool(int running) {
         int enough = (int) Math.max(running, Math.round(worked / MARGIN));
-        if (Math.max(FIRST, enough) < byContention.slots() / 1.1 && !areCallsOverdue()) {
+        // Hosts see too few calls run just after a rise, so a test of the ceiling may only raise it.
+        boolean isNew = present() > byContention.slots()
+                ? running > byContention.slots()
+                : Math.max(FIRST, enough) < byContention.slots() / 1.1;
+        if (isNew && !areCallsOverdue()) {
             byContention.set(enough);
             trial = null;
             settle(usual.seconds());
@@ -143,6 +147,8 @@ final class MeasuredSlots {
         if (followSilence(latest, mayHang)) {
             return;
         }
+        crowding.observe(latest, replicas)
+                .ifPresent(enough -> byContention.set(Math.min(enough, byContention.slots())));
         if (latest.answers() > 0) {
             boolean isCalm = !latest.isSaturated();
             byFailures.age(latest.seconds(), isCalm, bound);
@@ -189,16 +195,11 @@ final class MeasuredSlots {
         } else if (latest.answers() > latest.failures()) {
             alarm.accept();
             byFailures.remove();
-            if (isSlower(latest, SLOW)) { // as in a pool that replicas share
-                byContention.set(Math.min(lastWorked(), byContention.slots()));
-            }
         }
     }
 
     private int lastWorked() {
-        return trial != null && trial.isRaise()
-                ? Math.min(earned, most())
-                : (int) Math.max(FIRST, Math.ceil(Math.max(worked, recentConcurrency)));
+        return trial != null && trial.isRaise() ? Math.min(earned, most()) : (int) Math.max(FIRST, Math.ceil(worked));
     }
 
     private void retreat() {
@@ -219,12 +220,10 @@ final class MeasuredSlots {
         // A full pool keeps up its throughput, unlike a dependency that has become slower.
         boolean hasThroughputFallen = window.rate() < recentRate / MARGIN
                 || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
-        double weight = -Math.expm1(-window.seconds() / RECENT_SECONDS);
-        recentRate += weight * (window.rate() - recentRate);
-        recentConcurrency += window.isSaturated() ? 0 : weight * (concurrency - recentConcurrency);
+        recentRate -= Math.expm1(-window.seconds() / RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
         boolean mayCut = trial == null || !trial.isRaise();
-        if (trial != null && !conclude(trial, replicas)) {
+        if (trial != null && !conclude(trial, replicas, mayTry)) {
             return;
         }
         if (!window.isSaturated()) {
@@ -243,7 +242,7 @@ final class MeasuredSlots {
     private void chooseTrial(int replicas, double slowdown, boolean mayCut, boolean mayTestCeiling, boolean mayTry) {
         double concurrency = window.atOnce() / replicas;
         boolean hasCeiling = ceiling() != Ceiling.NONE;
-        boolean isSlow = slowdown > (hasCeiling ? 1.1 : MARGIN) * Math.exp(1 / Math.sqrt((double) window.answers()));
+        boolean isSlow = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
         boolean isFailing = isSlow && window.failures() > window.answers() / 10;
         boolean isTestDue = mayTestCeiling && !isFailing && byFailures.mayBeTested() && byContention.mayBeTested();
         int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / slowdown, 0.5)));
@@ -252,7 +251,7 @@ final class MeasuredSlots {
         if (isSlow && !mayTry) {
             return;
         }
-        if (isSlow && mayCut && fewer < concurrency / 1.15) {
+        if (isSlow && mayCut && window.hasQueue() && fewer < concurrency / 1.15) {
             begin(fewer, replicas);
         } else if (more > present()) {
             begin(more, replicas);
@@ -265,8 +264,8 @@ final class MeasuredSlots {
     }
 
     /** Returns whether the window also describes the slots that follow. */
-    private boolean conclude(SlotTrial ended, int replicas) {
-        Verdict verdict = ended.verdict(window, replicas);
+    private boolean conclude(SlotTrial ended, int replicas, boolean mayTry) {
+        Verdict verdict = mayTry ? ended.verdict(window, replicas) : Verdict.UNCLEAR;
         trial = null;
         if (verdict == Verdict.CONTENDED) {
             byContention.set((int) Math.round(ended.enough(window, replicas, usual.seconds())));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.bottleneck.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class DeploymentSlotsTest {
     private int callers = 500;
     private int quota = Integer.MAX_VALUE;
     private double failingShare;
+    private double cpuWaitShare;
     private double heapOfOthers = 0.1;
     private double heapPerCall;
     private boolean hostsMeasure = true;
@@ -47,7 +49,7 @@ class DeploymentSlotsTest {
                     calls,
                     1);
             double heap = heapOfOthers + calls * heapPerCall;
-            slots.setUse(hostsMeasure ? new CallUse(ended / 1e3, calls, 0, heap, 0) : CallUse.NONE);
+            slots.setUse(hostsMeasure ? new CallUse(ended / 1e3, calls, cpuWaitShare * calls, heap, 0) : CallUse.NONE);
             slots.watch(totals, true);
             each.add(slots.present());
         }
@@ -134,6 +136,32 @@ class DeploymentSlotsTest {
         slots.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), true);
 
         assertThat(slots.most()).isEqualTo(limit);
+    }
+
+    @Test
+    void aTestOfAPoolsLimitCanRaiseItButNotLowerIt() {
+        MeasuredSlots rule = new MeasuredSlots(200);
+        rule.adopt(9);
+        rule.fitPool(9);
+        for (int second = 0; second < 60 && !rule.isOnTrial(); second++) {
+            rule.watch(new Window(1, 45, 45, 0, 300, 9, true), 1, Double.POSITIVE_INFINITY, true);
+        }
+
+        rule.fitPool(7);
+        assertThat(rule.most()).isEqualTo(9);
+        rule.fitPool(10);
+        assertThat(rule.most()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, CONTENTION", "0.3, BOUND"})
+    void aWaitForACpuIsNoContention(double share, SlotLimit limit) {
+        run(2);
+        connections = 6;
+        cpuWaitShare = share;
+        run(10);
+
+        assertThat(slots.limit()).isEqualTo(limit);
     }
 
     @Test

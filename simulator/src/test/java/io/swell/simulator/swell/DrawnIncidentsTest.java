@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.testsupport.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** Plays drawn services and bad minutes twice: with {@code max-ongoing-requests = auto}, and with five slots. */
+/**
+ * Plays drawn services and bad minutes with {@code max-ongoing-requests = auto}. The controls are five slots, and {@code auto} without the
+ * incident.
+ */
 class DrawnIncidentsTest {
+
+    /** Share of the calls. */
+    private static final double TOLERANCE = 0.01;
 
     @Test
     void autoFailsNoMoreCallsThanFiveSlotsAndIsBackToNormalAfterTwoMinutes() {
@@ -14,19 +20,18 @@ class DrawnIncidentsTest {
             Story story = Story.draw(seed);
             PlayedStory auto = new PlayedStory(story, "auto");
             PlayedStory five = new PlayedStory(story, "5");
+            PlayedStory normal = new PlayedStory(story.withoutIncident(), "auto");
             double later = story.incidentEnd() + 120;
 
             assertThat(auto.failedShare(0))
                     .as("failed in %s%n%s", story, auto.log)
-                    .isLessThan(five.failedShare(0) + 0.01);
+                    .isLessThan(five.failedShare(0) + TOLERANCE);
             assertThat(auto.failedShare(later))
                     .as("failed later in %s%n%s", story, auto.log)
-                    .isLessThan(five.failedShare(later) + 0.01);
-            // In three minutes, one step of the policy makes some percent late. So does an unseen pool that is nearly
-            // full.
+                    .isLessThan(Math.min(five.failedShare(later), normal.failedShare(later)) + TOLERANCE);
             assertThat(auto.lateShare(later))
                     .as("late later in %s%n%s", story, auto.log)
-                    .isLessThan(five.lateShare(later) + (story.waitsUnseen() ? 0.2 : 0.05));
+                    .isLessThan(Math.min(five.lateShare(later), normal.lateShare(later)) + TOLERANCE);
         });
     }
 }

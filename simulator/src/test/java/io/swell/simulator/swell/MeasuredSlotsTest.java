@@ -228,16 +228,23 @@ class MeasuredSlotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000"})
+    @CsvSource({"100, 0.08, 200000", "30, 0.02, 200000", "40, 1, 10000", "20, 3, 4000", "12, 1, 4000", "20, 0.3, 4000"})
     void aLockThatIsSaturatedFromTheFirstSecondIsServedAsWithTheDefault(int callers, double hold, int calls) {
         Trace trace = callers(callers, calls, 0.002, hold).lasting(600);
-        Outcome auto = onNodes("auto, autoscaling.share-when-quiet = false", trace, LOCK)
-                .calls();
-        Outcome five =
-                onNodes("5, autoscaling.share-when-quiet = false", trace, LOCK).calls();
+        Outcome auto = onNodes("auto", trace, LOCK).calls();
+        Outcome five = onNodes("5", trace, LOCK).calls();
 
         assertThat(auto.violationRate()).isLessThan(1.1 * five.violationRate() + 0.005);
-        assertThat(auto.waitP50()).isLessThan(five.waitP50() + hold);
+        assertThat(auto.waitP50()).as("unless it is within slo.wait").isLessThan(Math.max(0.5, five.waitP50() + hold));
+    }
+
+    @Test
+    void callersInALoopKeepTheirSlotsWhenReplicasAreRemoved() {
+        Outcome calls = onNodes("auto", callers(40, 20_000, 0.001, 1), Backend.UNLIMITED)
+                .calls();
+
+        assertThat(calls.peakReplicas()).isGreaterThan(2);
+        assertThat(calls.replicaSeconds()).as("in 500 s").isLessThan(1_200);
     }
 
     @Test

@@ -96,6 +96,24 @@ record Story(
         return code == Code.LOCK || ((code == Code.POOL || code == Code.NESTED) && seed % 3 == 0);
     }
 
+    Story withoutIncident() {
+        return new Story(
+                code,
+                Incident.NONE,
+                rate,
+                cpuSeconds,
+                waitSeconds,
+                size,
+                isPerNode,
+                patienceSeconds,
+                heapPerCall,
+                errorShare,
+                rampSeconds,
+                incidentSeconds,
+                stopsAtBottleneck,
+                seed);
+    }
+
     double incidentEnd() {
         return INCIDENT_AT + incidentSeconds;
     }
