@@ -60,6 +60,15 @@ class WaitingReplicasTest {
     }
 
     @Test
+    void aServerLacksANodeAndNoResource() {
+        PooledCluster servers = new PooledCluster("deployments.shop { server = true, autoscaling.slo.wait = 1s }");
+        servers.outside.add(new SimulatedHost("", "host", 1, new ResourceAmounts(Map.of(ResourceAmounts.SERVER, 1.0))));
+        servers.scale("shop", 2).run(10);
+        assertThat(servers.fleet.of(new DeploymentId("shop")).detail())
+                .startsWith("1 replica fits on no node: a server has one replica on each node");
+    }
+
+    @Test
     void aDedicatedNodeThatIsFullIsNotBlamedOnOtherDeployments() {
         cluster.addOutside("host", 2);
 

@@ -8,6 +8,7 @@ import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.NodeFilter;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -127,6 +128,9 @@ final class Placement {
         missing.entrySet().removeIf(amount -> mostFree(amount.getKey()) >= amount.getValue());
         if (missing.isEmpty()) {
             return "no node has %s free together".formatted(Packing.words(need.reserved()));
+        }
+        if (missing.containsKey(ResourceAmounts.SERVER)) {
+            return "a server has one replica on each node that serves callers, and there is no further such node";
         }
         Map<String, Double> free = new HashMap<>();
         missing.keySet().forEach(name -> free.put(name, Math.max(0, mostFree(name))));
