@@ -256,7 +256,8 @@ public final class AdaptiveSizing {
                 isPastPeak() ? "; the load has fallen, but fewer replicas have not yet proved safe" : "",
                 coldStart.isMeasured() ? "starts" : "is assumed to start",
                 coldStart.seconds(),
-                arrivals == 0 ? 0 : 100 * late / arrivals,
+                // Late requests may have arrived before the policy began to count.
+                arrivals == 0 ? 0 : 100 * Math.min(1, late / arrivals),
                 now < MEMORY_SECONDS ? "since the start" : "in about the last hour",
                 100 * promisedShare);
     }

@@ -153,6 +153,15 @@ class AdaptiveSizingTest {
     }
 
     @Test
+    void theReasonCountsNoMoreLateRequestsThanArrived() {
+        AdaptiveSizing sizing = new AdaptiveSizing(WAIT, LATE, SLOTS, 1, 1);
+
+        sizing.observe(new Interval(1, 6, 4, 4, 4, 5, 6, 1, false));
+
+        assertThat(sizing.sentence()).contains("; 100.0 % waited longer");
+    }
+
+    @Test
     void theReasonSaysThatAStartWasNotMeasuredYet() {
         Played played = new Played(WAIT, LATE, SLOTS, 1, 10, 8).play(5, now -> 0);
 
