@@ -6,6 +6,7 @@ import io.swell.bench.nodes.ColdNodes;
 import io.swell.bench.nodes.NodeKills;
 import io.swell.bench.nodes.NodeLoop;
 import io.swell.bench.nodes.QuietFleet;
+import io.swell.bench.nodes.SharedPool;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
@@ -130,6 +131,7 @@ public final class BenchMain {
         benches.put("warm-up", new ColdNodes());
         benches.put("node-kills", new NodeKills());
         benches.put("quiet-fleet", new QuietFleet());
+        benches.put("shared-pool", new SharedPool());
         benches.put("soak", new Soak());
         benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());

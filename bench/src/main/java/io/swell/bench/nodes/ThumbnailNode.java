@@ -33,7 +33,7 @@ public final class ThumbnailNode {
     }
 
     /** Nodes take the CPUs 0 and 1 in turn, so that a new one does not slow down the one that it replaces. */
-    private static void takeNextCpu(Path last) throws IOException, InterruptedException {
+    static void takeNextCpu(Path last) throws IOException, InterruptedException {
         String cpu = Files.readString(last).equals("0") ? "1" : "0";
         Files.writeString(last, cpu);
         Process taskset = new ProcessBuilder(
