@@ -141,8 +141,9 @@ final class CpuReservations {
         // Hosts' means lag, so they do not describe the calls that new slots have just let in.
         boolean isSteady = slots == use.slots || latest.ongoing() <= Math.min(slots, use.slots);
         use.slots = slots;
-        if (isSteady && calls.calls() > 0 && running > 0) {
-            double unhindered = running * Math.max(0, 1 - calls.waitingForCpu() / calls.calls());
+        if ((isSteady || use.measuredCalls == 0) && calls.calls() > 0 && running > 0) {
+            double unhindered = (isSteady ? running : Math.min(running, calls.calls()))
+                    * Math.max(0, 1 - calls.waitingForCpu() / calls.calls());
             use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
             use.measuredCalls += weight * (unhindered - use.measuredCalls);
             use.measuredRate += weight * (latest.rate() - use.measuredRate);

@@ -301,6 +301,24 @@ class CpuReservationsTest {
     }
 
     @Test
+    void aNewControllerDoesNotTakeBusySlotsForCpu() {
+        start(
+                1,
+                POOL
+                        + "deployments.d0.autoscaling { min-replicas = 8, max-replicas = 8 }\nnode-pools.general.min-nodes = 2");
+        play(300, deployment -> 40, 0.014, 0);
+        long starts = starts();
+        int orders = cluster.platform().orders;
+
+        cluster.scale("d0", 8).replaceController();
+        connect();
+        play(200, deployment -> 40, 0.014, 0);
+
+        assertThat(starts()).isEqualTo(starts);
+        assertThat(cluster.platform().orders).isEqualTo(orders);
+    }
+
+    @Test
     void thePoolsReasonNamesUseReserveAndNodes() {
         start(1, POOL + "deployments.d0.autoscaling { max-replicas = 8, target-ongoing-requests = 5 }");
         play(60, deployment -> 0);

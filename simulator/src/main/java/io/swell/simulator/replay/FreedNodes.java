@@ -101,7 +101,8 @@ public record FreedNodes(NodePoolConfig pool, double share, double idleShare, do
         }
         return String.format(
                 Locale.ROOT,
-                "The fewer replicas would free about %.2f nodes of the pool %s on average.",
+                "The fewer replicas would free %s %.2f nodes of the pool %s on average.",
+                idleShare < share ? "up to" : "about", // replicas that share reserve by their use, which stays
                 Math.max(0.01, freed / seconds),
                 pool.name());
     }

@@ -27,8 +27,8 @@ class FreedNodesTest {
 
     @Test
     void saysHowManyNodesBecomeFree() {
-        assertThat(sentence(of(POOL + DEPLOYMENTS).orElseThrow(), 3, 2)).contains("about 1.00 nodes");
-        assertThat(sentence(of(POOL + DEPLOYMENTS).orElseThrow(), 3, 2.75)).contains("about 0.25 nodes");
+        assertThat(sentence(of(POOL + DEPLOYMENTS).orElseThrow(), 3, 2)).contains("up to 1.00 nodes");
+        assertThat(sentence(of(POOL + DEPLOYMENTS).orElseThrow(), 3, 2.75)).contains("up to 0.25 nodes");
     }
 
     @Test
