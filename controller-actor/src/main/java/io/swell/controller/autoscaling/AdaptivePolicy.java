@@ -165,10 +165,15 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private void steerHeadroom(Interval real, AutoscalingConfig scaling) {
         if (replicaSlots != null) {
             double forCpu = replicaSlots.use().waitingForCpu();
-            double late = forCpu > 0 ? real.late() * forCpu / (forCpu + real.waiting()) : 0;
+            double ofCpu = forCpu > 0 ? forCpu / (forCpu + real.waiting()) : 0;
             replicaSlots
                     .headroom()
-                    .observe(real.seconds(), real.ended(), late, scaling.slo().violations());
+                    .observe(
+                            real.seconds(),
+                            real.ended(),
+                            real.late(),
+                            ofCpu,
+                            scaling.slo().violations());
         }
     }
 

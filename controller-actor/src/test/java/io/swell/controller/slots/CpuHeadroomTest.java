@@ -12,7 +12,7 @@ class CpuHeadroomTest {
 
     private void play(int seconds, DoubleUnaryOperator lateShareAtFactor) {
         for (int second = 0; second < seconds; second++) {
-            headroom.observe(1, 100, 100 * lateShareAtFactor.applyAsDouble(headroom.factor()), 0.01);
+            headroom.observe(1, 100, 100 * lateShareAtFactor.applyAsDouble(headroom.factor()), 1, 0.01);
         }
     }
 
@@ -24,12 +24,24 @@ class CpuHeadroomTest {
     }
 
     @Test
-    void itSettlesWhereHalfOfTheAllowedCallsAreLateAndFallsBackAfterwards() {
-        play(3 * 3_600, factor -> 0.005 * Math.pow(1.5 / factor, 5));
+    void itSettlesWhereThreeQuartersOfTheAllowedCallsAreLateAndFallsBackAfterwards() {
+        play(3 * 3_600, factor -> 0.0075 * Math.pow(1.5 / factor, 5));
         assertThat(headroom.factor()).isBetween(1.45, 1.55);
 
         play(3_600, factor -> 0);
         assertThat(headroom.factor()).isOne();
+    }
+
+    @Test
+    void callsThatAreLateForASlotLeaveLessForCpuWaitsAndAloneChangeNothing() {
+        for (int second = 0; second < 86_400; second++) {
+            headroom.observe(1, 100, 0.4, 0, 0.01);
+        }
+        assertThat(headroom.factor()).isOne();
+
+        play(3_600, factor -> 0.006);
+
+        assertThat(headroom.factor()).isGreaterThan(1.2);
     }
 
     @Test
