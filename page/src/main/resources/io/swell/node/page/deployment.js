@@ -92,7 +92,7 @@ export function deployment(name) {
     { format: duration, steps: TIME_STEPS, keys: ["working", "waiting"] },
   );
   const waiting = stack.add(
-    "Wait for a replica",
+    "Wait for a replica or a CPU",
     90,
     {
       p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
