@@ -33,6 +33,8 @@ public final class CpuHeadroom {
     private double factor = 1;
 
     /**
+     * Takes in the calls that have ended in so many seconds.
+     *
      * @param ofCpu the part of the late calls that was late for a CPU, from 0 to 1
      * @param allowedShare of the calls may be late
      */

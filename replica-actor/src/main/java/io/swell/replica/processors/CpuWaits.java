@@ -62,7 +62,7 @@ public final class CpuWaits {
             return before == UNKNOWN ? null : new Span(nowNanos, before);
         }
 
-        /** @param hasAnswer whether the code has produced the result, so that no other thread works for the call */
+        /** The thread leaves its code. With {@code hasAnswer}, that has produced the result, so no other thread works for the call. */
         public void leave(@Nullable Span span, boolean hasAnswer, long nowNanos) {
             if (span != null) {
                 long after = nowNanos - span.enteredNanos() < NOTABLE_NANOS ? UNKNOWN : threadsWait.getAsLong();
@@ -104,7 +104,7 @@ public final class CpuWaits {
         this.threadsWait = threadsWait;
     }
 
-    /** @param arrivedNanos when it reached the replica, whose thread it may have had to wait for */
+    /** A call begins. Since {@code arrivedNanos} it has waited for the replica's thread. */
     public OfCall begin(long arrivedNanos, long nowNanos) {
         return new OfCall(nowNanos, Math.max(0, nowNanos - arrivedNanos));
     }

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.TestSystems;
+import io.swell.replica.processors.CpuWaits;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HostCommand;
@@ -68,7 +69,8 @@ final class AbandonedRequestsTest {
                 TestSystems.replica("a"),
                 new CallGraph(),
                 () -> now,
-                now);
+                now,
+                new CpuWaits());
         requests.begun(request);
         return request;
     }
