@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *       are full all the same get a {@link SlotTrial}. While calls are overdue, a replica takes 5.
  *   <li><b>Failures count.</b> If more calls fail than usual, or none ends, the concurrency that last worked becomes a ceiling. Calls that
  *       fail there too do not fail because of the slots.
- *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or the removal of replicas ({@link Crowding})
+ *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or the removal of replicas ({@link RemovalTrial})
  *       show that they wait for each other, the concurrency that gives the full throughput becomes a ceiling.
  *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots or a short queue take no slot away.
  *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a {@link Ceiling} fades.
@@ -36,7 +36,7 @@ final class MeasuredSlots {
     private final int bound;
     private final UsualTime usual = new UsualTime();
     private final FailureAlarm alarm = new FailureAlarm();
-    private final Crowding crowding = new Crowding();
+    private final RemovalTrial removals = new RemovalTrial();
     private final Ceiling byFailures = new Ceiling(0);
 
     /** Finding it again delays calls, so it fades slowly. */
@@ -147,7 +147,7 @@ final class MeasuredSlots {
         if (followSilence(latest, mayHang)) {
             return;
         }
-        crowding.observe(latest, replicas)
+        removals.observe(latest, replicas)
                 .ifPresent(enough -> byContention.set(Math.min(enough, byContention.slots())));
         if (latest.answers() > 0) {
             boolean isCalm = !latest.isSaturated();

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
  * Takes each removal of replicas as a trial. Calls that wait for a lock from the first one on look like long calls, and a limited number of
  * callers never fills the slots. But then calls take longer in step with the replicas that go, and the throughput falls.
  */
-final class Crowding {
+final class RemovalTrial {
 
     private static final double PERIOD_SECONDS = 10;
     private static final int PERIOD_ANSWERS = 100;
