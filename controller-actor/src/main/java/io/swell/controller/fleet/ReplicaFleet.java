@@ -227,6 +227,18 @@ public final class ReplicaFleet {
         return uses;
     }
 
+    /** Whether a host has more of its replicas than their declared CPU would allow. */
+    public boolean isCrowded(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state != null && state.isDeployed() && state.isCrowded();
+    }
+
+    /** Running replicas that must move, since their reservations have grown. */
+    public int outgrown(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null ? 0 : state.count(replica -> replica.isRunning() && replica.hasOutgrownHost());
+    }
+
     /** By deployment, its part of the CPU use that its hosts cannot assign. */
     public Map<DeploymentId, Double> unassignedCpu() {
         Map<DeploymentId, Double> parts = new HashMap<>();

@@ -43,14 +43,25 @@ final class CpuReservations {
     /** A new controller takes the plain mean of what it has seen, but over at least this time: one request makes nothing busy. */
     private static final double SHORTEST_MEAN_SECONDS = 20;
 
+    /** Calls that wait for a CPU for more than the rest of their time are slow for that reason. */
+    private static final double UNHINDERED = 0.9;
+
     private static final long INTERVAL_MICROS = 5 * Times.SECOND;
 
-    /** The means of one deployment since the last update; {@code rate} is of the calls that ended, per second. */
-    private record Interval(double ongoing, double rate, CallUse measured, double unassignedCpu) {}
+    /** One deployment since the last update: its calls' time at replicas, and means. {@code rate} is of the calls that ended, per second. */
+    private record Interval(
+            double seconds,
+            double workedSeconds,
+            double ongoing,
+            double rate,
+            CallUse measured,
+            double unassignedCpu) {}
 
     /** What is known of one deployment. CPU is counted in processors. */
     private static final class Use {
+        final Crowding crowding = new Crowding();
         long ongoingMicros;
+        long workedMicros;
         long ends;
         double slots;
 
@@ -72,6 +83,7 @@ final class CpuReservations {
 
         Use(DeploymentLoad load, long nowMicros) {
             ongoingMicros = load.integralMicros(nowMicros);
+            workedMicros = load.workedMicros();
             ends = load.ends();
         }
     }
@@ -115,12 +127,19 @@ final class CpuReservations {
             double rate =
                     (double) Math.max(0, load.ends() - use.ends) * Times.SECOND / Math.max(Times.SECOND, passedMicros);
             use.ongoingMicros = load.integralMicros(nowMicros);
+            double worked = (double) Math.max(0, load.workedMicros() - use.workedMicros) / Times.SECOND;
+            use.workedMicros = load.workedMicros();
             use.ends = load.ends();
             observe(
                     config,
                     use,
                     new Interval(
-                            ongoing, rate, measured.getOrDefault(id, CallUse.NONE), unassigned.getOrDefault(id, 0.0)),
+                            (double) passedMicros / Times.SECOND,
+                            worked,
+                            ongoing,
+                            rate,
+                            measured.getOrDefault(id, CallUse.NONE),
+                            unassigned.getOrDefault(id, 0.0)),
                     weight);
             use.latestDemand = Math.max(use.demandAtTarget, demand(config, use, ongoing, fleet.target(id)));
             use.demandAtTarget = 0;
@@ -138,14 +157,25 @@ final class CpuReservations {
                 : running * cpuOfCall(config, use);
         use.latestCpu = Math.max(calls.cpu(), assumed);
         use.meanCpu += weight * (use.latestCpu - use.meanCpu);
+        double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
+        if (unhindered > UNHINDERED && fleet.warming(config.id()) == 0) {
+            boolean isCrowded = running > 0 && fleet.isCrowded(config.id());
+            use.crowding.observe(
+                    latest.seconds(),
+                    latest.workedSeconds(),
+                    latest.rate() * latest.seconds(),
+                    isCrowded,
+                    calls.poolSlots() > 0);
+        } else {
+            use.crowding.interrupt();
+        }
         // Hosts' means lag, so they do not describe the calls that new slots have just let in.
         boolean isSteady = slots == use.slots || latest.ongoing() <= Math.min(slots, use.slots);
         use.slots = slots;
         if ((isSteady || use.measuredCalls == 0) && calls.calls() > 0 && running > 0) {
-            double unhindered = (isSteady ? running : Math.min(running, calls.calls()))
-                    * Math.max(0, 1 - calls.waitingForCpu() / calls.calls());
+            double described = isSteady ? running : Math.min(running, calls.calls());
             use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
-            use.measuredCalls += weight * (unhindered - use.measuredCalls);
+            use.measuredCalls += weight * (unhindered * described - use.measuredCalls);
             use.measuredRate += weight * (latest.rate() - use.measuredRate);
         }
     }
@@ -189,7 +219,7 @@ final class CpuReservations {
     }
 
     private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
-        if (!shares(config)) {
+        if (!shares(config) || (replicas > 1 && use.crowding.harms())) {
             return Reservation.FULL;
         }
         double headroom = autoscaler.of(config.id()).slots().headroom().factor();

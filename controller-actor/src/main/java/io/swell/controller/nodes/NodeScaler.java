@@ -198,13 +198,18 @@ public final class NodeScaler {
     private int need(DeploymentId id, List<ToIntFunction<DeploymentId>> limits) {
         ReplicaNeed need = autoscaler.of(id).need();
         int replicas = need.replicas();
-        int kept = replicas > need.least() ? Math.max(need.least(), fleet.running(id)) : replicas;
+        int kept = replicas > need.least() ? Math.max(need.least(), worthKeeping(id)) : replicas;
         for (ToIntFunction<DeploymentId> limit : limits) {
             if (replicas > kept) {
                 replicas = Math.max(kept, Math.min(replicas, limit.applyAsInt(id)));
             }
         }
         return replicas;
+    }
+
+    /** Replicas that piled up at a bottleneck while they reserved little get no nodes when they reserve more. */
+    private int worthKeeping(DeploymentId id) {
+        return fleet.running(id) - (usefulBeforeBottleneck(id) == Integer.MAX_VALUE ? 0 : fleet.outgrown(id));
     }
 
     /** A bottleneck behind the handler needs no room beyond the replicas that fill it. */

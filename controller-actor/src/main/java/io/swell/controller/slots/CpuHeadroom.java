@@ -10,7 +10,7 @@ public final class CpuHeadroom {
     private static final double AIM = 0.75;
 
     /** What is left for waits for a CPU even if bursts and queues spend the whole allowance. */
-    private static final double LEAST_AIM = 0.25;
+    private static final double LEAST_AIM = 0.1;
 
     /** For those other late calls. The goal is judged over a day. */
     private static final double LONG_MEMORY_SECONDS = 86_400;

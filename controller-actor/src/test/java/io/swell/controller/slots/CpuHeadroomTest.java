@@ -49,7 +49,7 @@ class CpuHeadroomTest {
         play(60, factor -> 1);
         play(300, factor -> 0);
 
-        assertThat(headroom.factor()).isBetween(1.0, 1.25);
+        assertThat(headroom.factor()).isBetween(1.0, 1.3);
     }
 
     @Test

@@ -97,7 +97,7 @@ final class HostProcessors {
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
         tellWaits(use);
-        return withPoolWaits(use)
+        return withPoolWaits(use, replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
     }
 
@@ -112,17 +112,27 @@ final class HostProcessors {
         }
     }
 
-    /** Only measured slots need them. */
-    private HostUse withPoolWaits(HostUse use) {
+    /** Only measured slots need them, and replicas that are more than their declared CPU would allow. */
+    private HostUse withPoolWaits(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
         Map<DeploymentId, Double> earlier = poolWaits;
         poolWaits = new HashMap<>();
         return use.withDeployments(use.deployments().stream()
                 .map(share -> {
-                    if (share.measuredSlots() == 0 || share.calls() < FEWEST_CALLS_FOR_POOL_WAITS) {
+                    List<HostedEntry> entries = replicas.getOrDefault(share.deployment(), List.of());
+                    boolean isCrowded = entries.size() > 1
+                            && entries.stream()
+                                            .mapToDouble(entry -> entry.spec().cpu())
+                                            .sum()
+                                    > offeredCpu;
+                    if ((share.measuredSlots() == 0 && !isCrowded) || share.calls() < FEWEST_CALLS_FOR_POOL_WAITS) {
                         return share;
                     }
                     List<Thread> threads = new ArrayList<>(dispatchers.threads(share.deployment()));
                     threads.addAll(services.threads(share.deployment()));
+                    if (share.measuredSlots() == 0) {
+                        entries.forEach(entry ->
+                                threads.addAll(entry.gauge().jobThreads().threads()));
+                    }
                     double mean = earlier.getOrDefault(share.deployment(), 0.0);
                     mean += HostUse.READING_WEIGHT * (PoolWaits.among(threads) - mean);
                     poolWaits.put(share.deployment(), mean);

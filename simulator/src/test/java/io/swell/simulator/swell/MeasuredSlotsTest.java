@@ -188,6 +188,18 @@ class MeasuredSlotsTest {
                 .hasSizeGreaterThan(130);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "auto"})
+    void replicasGetFurtherNodesForTheirConnectionPools(String slots) {
+        Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.NODE);
+        Trace rising = open(7_200, at -> Math.min(25, 3 + at / 100), 0.002, at -> 1);
+        OnNodes exact = onNodes(slots + ", autoscaling.share-when-quiet = false", rising, pool);
+        OnNodes sharing = onNodes(slots, rising, pool);
+
+        assertThat(sharing.mostNodes()).isBetween(3, exact.mostNodes() + 2);
+        assertThat(sharing.calls().violationRate()).isLessThan(exact.calls().violationRate() + 0.02);
+    }
+
     @Test
     void replicasWithAConnectionPoolAreNotRemovedAgainAndAgain() {
         Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);

@@ -516,6 +516,19 @@ public final class DeploymentState {
                 && processors().isStarved();
     }
 
+    public boolean isCrowded() {
+        double declared = Packing.cpu(template().resources());
+        Map<Host, Integer> byHost = new HashMap<>();
+        for (Replica replica : replicas(Replica::isRunning)) {
+            double offered = Packing.cpu(replica.host().resources());
+            if (byHost.merge(replica.host(), 1, Integer::sum)
+                    > Math.max(1, Packing.roomFor(declared, offered, offered))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** What the hosts of its running replicas have measured. */
     public ProcessorUse processors() {
         Map<Host, Integer> byHost = new HashMap<>();

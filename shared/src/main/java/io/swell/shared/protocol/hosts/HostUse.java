@@ -58,7 +58,7 @@ public record HostUse(
      * @param calls that ran in its replicas, averaged like {@code cpu}
      * @param waitingForCpu of those
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
-     * @param waitingForPool of the calls, those that wait for a connection; 0 with a fixed number, and from a host before version 0.6
+     * @param waitingForPool of the calls, those that wait for a connection; measured only for {@code auto} and for crowded replicas, and 0 from a host before version 0.6
      */
     public record Share(
             DeploymentId deployment,

@@ -1,0 +1,85 @@
+package io.swell.controller.nodes;
+
+/**
+ * Notices that a deployment's replicas delay each other when more of them share a JVM than their declared CPU allows, as they do behind
+ * one connection pool. They then reserve in full again, so that further replicas come with further nodes and their pools.
+ *
+ * <p>A dependency that is slow for a while looks the same. That mistake costs nodes for a day, while the other one would delay all calls.
+ */
+final class Crowding {
+    /** Times the usual time of a call. A pool of ten adds that much when it is used to about 88 %. */
+    private static final double SLOW = 1.5;
+
+    private static final double ENOUGH_CALLS = 50;
+    private static final double SHORTEST_WINDOW_SECONDS = 10;
+
+    /** Calls that have just begun look slow until they end, so a window lasts several of them. */
+    private static final double CALLS_IN_A_ROW = 3;
+
+    private static final int SIGNS_IN_A_ROW = 2;
+
+    /** Of a window in the usual time, while the replicas have their declared room. */
+    private static final double WEIGHT = 0.2;
+
+    /** Sharing is tried again after this time, and the usual time of crowded replicas is a mean over it. */
+    private static final double MEMORY_SECONDS = 86_400;
+
+    private double usualSeconds;
+    private double watchedSeconds;
+    private double windowSeconds;
+    private double workedSeconds;
+    private double ended;
+    private int slowWindows;
+    private int poolWaits;
+    private double harmsForSeconds;
+
+    /**
+     * Takes in some seconds.
+     *
+     * @param worked seconds that all calls together spent at replicas
+     * @param waitsForPool whether hosts have seen calls wait for a connection
+     */
+    void observe(double seconds, double worked, double endedCalls, boolean isCrowded, boolean waitsForPool) {
+        harmsForSeconds -= seconds;
+        poolWaits = isCrowded && waitsForPool ? poolWaits + 1 : 0;
+        windowSeconds += seconds;
+        workedSeconds += worked;
+        ended += endedCalls;
+        if (ended >= ENOUGH_CALLS
+                && windowSeconds >= Math.max(SHORTEST_WINDOW_SECONDS, CALLS_IN_A_ROW * usualSeconds)) {
+            judge(workedSeconds / ended, isCrowded);
+            beginWindow();
+        }
+        if (Math.max(slowWindows, poolWaits) >= SIGNS_IN_A_ROW) {
+            harmsForSeconds = MEMORY_SECONDS;
+            slowWindows = 0;
+        }
+    }
+
+    /** Calls are slow for a known reason, such as a warm-up. */
+    void interrupt() {
+        slowWindows = 0;
+        beginWindow();
+    }
+
+    private void beginWindow() {
+        windowSeconds = 0;
+        workedSeconds = 0;
+        ended = 0;
+    }
+
+    private void judge(double callSeconds, boolean isCrowded) {
+        if (isCrowded && usualSeconds > 0 && callSeconds > SLOW * usualSeconds) {
+            slowWindows++;
+            return;
+        }
+        slowWindows = 0;
+        watchedSeconds = Math.min(MEMORY_SECONDS, watchedSeconds + windowSeconds);
+        double weight = Math.min(1, windowSeconds / watchedSeconds);
+        usualSeconds += Math.max(weight, isCrowded ? 0 : WEIGHT) * (callSeconds - usualSeconds);
+    }
+
+    boolean harms() {
+        return harmsForSeconds > 0;
+    }
+}
