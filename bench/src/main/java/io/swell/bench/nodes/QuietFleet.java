@@ -46,10 +46,13 @@ public final class QuietFleet implements Bench {
     private static final double QUIET_GAP_SECONDS = 10;
     private static final Duration QUIET_WORK = Duration.ofMillis(50);
 
-    /** With {@link #BUSY_WORK}, 6 of a replica's 10 slots: enough to reserve its whole processor. */
+    /** With {@link #BUSY_WORK}, 6 of a replica's 10 slots. The calls only wait, so they need no further node. */
     private static final double BUSY_GAP_SECONDS = 1 / 6.0;
 
     private static final Duration BUSY_WORK = Duration.ofSeconds(1);
+
+    /** An estimate for the simulation, which would otherwise take busy slots for busy CPUs. */
+    private static final double CPU_SECONDS = 0.001;
 
     /** The one that {@link CountedCalls} judges by. */
     private static final Duration SLO_WAIT = Duration.ofSeconds(1);
@@ -173,7 +176,7 @@ public final class QuietFleet implements Bench {
         int most = deployment.autoscaling().maxReplicas();
         return new ClusterSimulation.Load(
                 deployment,
-                trace.build(),
+                trace.build().computing(CPU_SECONDS),
                 new Conditions(deployment.maxOngoingRequests(), COLD_START, SLO_WAIT, 1, most, 1));
     }
 
@@ -189,7 +192,7 @@ public final class QuietFleet implements Bench {
                 .line("")
                 .line("quiet deployments: %d calls, %d late; busy ones: %d calls, %d late"
                         .formatted(quiet.sent.get(), quiet.late.get(), busy.sent.get(), busy.late.get()))
-                .must(Must.atLeast("nodes while five are busy", "", FEWEST_NODES + 1, mostNodes))
+                .must(Must.atMost("nodes while five are busy", "", FEWEST_NODES, mostNodes))
                 .must(Must.atMost("failed calls", "", 0, quiet.failed.get() + busy.failed.get()))
                 .must(Must.atMost(
                         "late calls of quiet deployments", "%", 1, 100.0 * quiet.late.get() / quiet.sent.get()))
