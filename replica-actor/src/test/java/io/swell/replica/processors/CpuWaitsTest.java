@@ -118,7 +118,7 @@ class CpuWaitsTest {
                 waited += each.get();
             }
 
-            assertThat(waited).isGreaterThan(calls * 50 * MILLI);
+            assertThat(waited).isGreaterThan(50 * MILLI * calls);
         } finally {
             pool.shutdownNow();
         }
