@@ -68,6 +68,7 @@ class UnusablePolicyTest {
     void aDeploymentWithAnUnusablePolicyLeavesResourcesForOthers() {
         try (ControllerFixture cluster = new ControllerFixture(
                 """
+                swell.deployment-defaults.autoscaling.share-when-quiet = false
                 swell.deployments {
                   reports { handler = com.acme.Reports, autoscaling { min-replicas = 10, policy = Adaptive } }
                   checkout { handler = com.acme.Checkout, autoscaling.min-replicas = 1 }

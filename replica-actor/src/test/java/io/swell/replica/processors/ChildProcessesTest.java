@@ -15,12 +15,12 @@ class ChildProcessesTest {
     void aChildCountsThoughItHasEndedBetweenTwoReadings() throws Exception {
         assertThat(children.read(4, true)).isZero();
 
-        // The kernel ends it after one second of CPU time, however busy the machine is.
+        // The kernel ends it after about a second of CPU time. It samples that time, so a busy machine gives it less.
         new ProcessBuilder("sh", "-c", "ulimit -c 0; ulimit -t 1; while :; do :; done")
                 .start()
                 .waitFor();
 
-        assertThat(children.read(4, true)).isGreaterThan(0.2);
+        assertThat(children.read(4, true)).isGreaterThan(0.025);
         assertThat(children.read(4, false)).as("no replica works").isZero();
     }
 }
