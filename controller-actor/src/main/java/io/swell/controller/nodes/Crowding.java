@@ -4,7 +4,8 @@ package io.swell.controller.nodes;
  * Notices that a deployment's replicas delay each other when more of them share a JVM than their declared CPU allows, as they do behind
  * one connection pool. They then reserve in full again, so that further replicas come with further nodes and their pools.
  *
- * <p>A dependency that is slow for a while looks the same. That mistake costs nodes for a day, while the other one would delay all calls.
+ * <p>Behind a full pool, calls get ever slower as more of them arrive. A dependency that has slowed down makes one step instead. One that
+ * degrades gradually is taken for a pool; that mistake costs nodes for a day, while the other one would delay all calls.
  */
 final class Crowding {
     /** Times the usual time of a call. A pool of ten adds that much when it is used to about 88 %. */
@@ -16,7 +17,12 @@ final class Crowding {
     /** Calls that have just begun look slow until they end, so a window lasts several of them. */
     private static final double CALLS_IN_A_ROW = 3;
 
-    private static final int SIGNS_IN_A_ROW = 2;
+    private static final int POOL_WAITS_IN_A_ROW = 2;
+
+    /** Of the calls' time while they stay slow, each by at least the factor below. A single step spreads over two. */
+    private static final int RISES = 3;
+
+    private static final double RISE = 1.2;
 
     /** Of a window in the usual time, while the replicas have their declared room. */
     private static final double WEIGHT = 0.2;
@@ -29,7 +35,8 @@ final class Crowding {
     private double windowSeconds;
     private double workedSeconds;
     private double ended;
-    private int slowWindows;
+    private double risenSeconds;
+    private int rises;
     private int poolWaits;
     private double harmsForSeconds;
 
@@ -50,15 +57,15 @@ final class Crowding {
             judge(workedSeconds / ended, isCrowded);
             beginWindow();
         }
-        if (Math.max(slowWindows, poolWaits) >= SIGNS_IN_A_ROW) {
+        if (rises >= RISES || poolWaits >= POOL_WAITS_IN_A_ROW) {
             harmsForSeconds = MEMORY_SECONDS;
-            slowWindows = 0;
+            rises = 0;
         }
     }
 
     /** Calls are slow for a known reason, such as a warm-up. */
     void interrupt() {
-        slowWindows = 0;
+        rises = 0;
         beginWindow();
     }
 
@@ -70,10 +77,13 @@ final class Crowding {
 
     private void judge(double callSeconds, boolean isCrowded) {
         if (isCrowded && usualSeconds > 0 && callSeconds > SLOW * usualSeconds) {
-            slowWindows++;
+            if (rises == 0 || callSeconds > RISE * risenSeconds) {
+                rises++;
+                risenSeconds = callSeconds;
+            }
             return;
         }
-        slowWindows = 0;
+        rises = 0;
         watchedSeconds = Math.min(MEMORY_SECONDS, watchedSeconds + windowSeconds);
         double weight = Math.min(1, windowSeconds / watchedSeconds);
         usualSeconds += Math.max(weight, isCrowded ? 0 : WEIGHT) * (callSeconds - usualSeconds);

@@ -23,9 +23,20 @@ class CrowdingTest {
     }
 
     @Test
-    void callsThatGetSlowerInACrowdEndItForADay() {
+    void aDependencyThatSlowsDownInOneStepIsNoFullPool() {
+        play(600, 10, 1, false);
+        play(10, 10, 4, true);
+        play(3_600, 10, 10, true);
+
+        assertThat(crowding.harms()).isFalse();
+    }
+
+    @Test
+    void callsThatGetEverSlowerInACrowdEndItForADay() {
         play(600, 8, 1, false);
-        play(25, 10, 3, true);
+        play(10, 10, 2, true);
+        play(10, 10, 3, true);
+        play(10, 10, 4, true);
         assertThat(crowding.harms()).isTrue();
 
         play(86_000, 10, 1, false);
