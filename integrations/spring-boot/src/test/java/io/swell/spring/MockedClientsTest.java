@@ -51,7 +51,7 @@ class MockedClientsTest {
             properties = {
                 "swell.deployments.greeter.replicas=3",
                 "swell.deployments.greeter.resources.cpu=40",
-                "swell.deployment-defaults.autoscaling.share-when-quiet=false"
+                "swell.deployments.greeter.autoscaling.share-when-quiet=false"
             })
     class WithANode {
         @MockitoBean
