@@ -49,7 +49,8 @@ class MockedClientsTest {
             classes = {Checkout.class, ClockHours.class, StartTest.Hello.class, Applications.OnlySwell.class},
             webEnvironment = WebEnvironment.NONE,
             properties = {
-                "swell.deployments.greeter.replicas=3",
+                "swell.deployments.greeter.autoscaling.min-replicas=3",
+                "swell.deployments.greeter.autoscaling.max-replicas=3",
                 "swell.deployments.greeter.resources.cpu=40",
                 "swell.deployments.greeter.autoscaling.share-when-quiet=false"
             })
