@@ -11,9 +11,10 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -26,15 +27,28 @@ final class Disturbances {
     private static final Duration PATIENCE = Duration.ofMinutes(12);
     private static final int LEAKED_PER_SECOND = 480_000;
 
-    /** The ids of the processes of the pool that were killed. */
-    final Set<Long> killed = new HashSet<>();
+    /** Longer than HikariCP waits for a connection, and shorter than a call's timeout. */
+    private static final Duration STALL = Duration.ofSeconds(40);
+
+    /** Shorter than every timeout, so no call may fail. Its replicas are replaced meanwhile. */
+    private static final Duration NODE_PAUSE = Duration.ofSeconds(25);
+
+    /** Shorter than {@code remove-after.silent-controller}. */
+    private static final Duration CONTROLLER_PAUSE = Duration.ofSeconds(15);
+
+    private static final Duration SPIKE = Duration.ofMinutes(1);
+    private static final double SPIKE_PER_CPU = 1.5;
+
+    final Incidents incidents = new Incidents();
 
     private final SoakCluster cluster;
     private final SoakLoad load;
     private final Journal journal;
+    private final Database database;
     private int canaries;
 
-    Disturbances(SoakCluster cluster, SoakLoad load, Journal journal) {
+    Disturbances(SoakCluster cluster, SoakLoad load, Journal journal, Database database) {
+        this.database = database;
         this.cluster = cluster;
         this.load = load;
         this.journal = journal;
@@ -42,21 +56,71 @@ final class Disturbances {
 
     void killController() throws IOException {
         long term = cluster.status().orElseThrow().term().number();
-        cluster.killController();
+        incidents.killed(cluster.killController(), Instant.now());
         awaitStatus("a fail-over", status -> status.term().number() > term);
         cluster.addControllers();
     }
 
-    /** Kills the node of the pool that last began a call, or else a job or a replica. */
-    void killNode() {
+    void loseAllControllers(Duration absence) throws IOException {
+        cluster.killAllControllers().forEach(pid -> incidents.killed(pid, Instant.now()));
+        Soak.log("killed all controller nodes, for " + absence.toSeconds() + " s");
+        Rig.sleep(absence);
+        cluster.restartAllControllers();
+        awaitStatus("a controller with all replicas", Disturbances::hasAllReplicas);
+    }
+
+    void stall() throws SQLException {
+        Soak.log("stalling the database");
+        Instant from = Instant.now();
+        database.stall(STALL);
+        incidents.delayed(from, Instant.now(), SoakLoad.OF_DATABASE::contains);
+    }
+
+    void spike() {
+        Soak.log("sending more work than the machine has CPUs for");
+        Instant from = Instant.now();
+        load.spike(SPIKE_PER_CPU * Runtime.getRuntime().availableProcessors(), SPIKE);
+        incidents.delayed(from, Instant.now(), kind -> true);
+        awaitStatus("all replicas after the spike", Disturbances::hasAllReplicas);
+    }
+
+    /** Freezes a node of the pool, and then the controller's, as a long garbage collection would. */
+    void pause() throws IOException, InterruptedException {
+        pause(busyNode(), NODE_PAUSE);
+        awaitStatus("all replicas after the node's pause", Disturbances::hasAllReplicas);
+        pause(cluster.controllerPid(), CONTROLLER_PAUSE);
+        awaitStatus("all replicas after the controller's pause", Disturbances::hasAllReplicas);
+    }
+
+    private static void pause(long pid, Duration length) throws IOException, InterruptedException {
+        Soak.log("pausing the process " + pid + " for " + length.toSeconds() + " s");
+        signal("STOP", pid);
+        try {
+            Rig.sleep(length);
+        } finally {
+            signal("CONT", pid);
+        }
+    }
+
+    private static void signal(String name, long pid) throws IOException, InterruptedException {
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start();
+        BenchFailure.unless(kill.waitFor() == 0, "cannot send SIG" + name + " to the process " + pid);
+    }
+
+    /** The process of the pool that last began a call, or else a job or a replica. */
+    private long busyNode() {
         Set<Long> living = cluster.pool.pids();
-        long pid = Stream.of(Journal.Event.REPLICA, Journal.Event.JOB_BEGAN, Journal.Event.CALL)
+        return Stream.of(Journal.Event.REPLICA, Journal.Event.JOB_BEGAN, Journal.Event.CALL)
                 .flatMap(event -> journal.read(event).stream())
                 .map(Journal.Note::pid)
                 .filter(living::contains)
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
-        killed.add(pid);
+    }
+
+    void killNode() {
+        long pid = busyNode();
+        incidents.killed(pid, Instant.now());
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
         Soak.log("killed the node with the process id " + pid);
         Rig.sleep(Duration.ofSeconds(50)); // until the cluster has removed it

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 record Journal(Path folder) {
 
     enum Event {
+        NODE_BEGAN,
+        /** With the reason of Akka's shutdown. A JVM that crashes notes none. */
+        NODE_ENDS,
+        WEB_PORT,
         REPLICA,
         CALL,
         JOB_BEGAN,

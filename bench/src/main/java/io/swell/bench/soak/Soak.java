@@ -13,19 +13,21 @@ import io.swell.bench.soak.Journal.Event;
 import io.swell.bench.soak.Journal.Note;
 import io.swell.cli.text.TextTable;
 import io.swell.testsupport.RabbitBroker;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
@@ -33,28 +35,53 @@ import org.springframework.amqp.rabbit.core.RabbitAdmin;
 
 /**
  * Runs the {@link SoakLoad} while the {@link Disturbances} take turns, and then checks every call and job against the {@link Journal}.
- * The controller is killed only first and last, so that one controller lives long enough to show a leak.
+ * Controller nodes are killed only first and last, so that one controller lives long enough to show a leak.
  */
 public final class Soak implements Bench {
 
     private static final Duration CALM = Duration.ofSeconds(45);
     private static final Duration LAST_JOBS = Duration.ofMinutes(5);
 
+    /** The reasons of a node that its pool has removed. */
+    private static final Pattern ORDERLY_END = Pattern.compile("JvmExit|ActorSystemTerminate|ClusterLeaving");
+
+    private interface Turn {
+        void take(Disturbances trouble) throws Exception;
+    }
+
+    private static final List<Map.Entry<String, Turn>> TURNS = List.of(
+            Map.entry("canary", Disturbances::canary),
+            Map.entry("kill", Disturbances::killNode),
+            Map.entry("stall", Disturbances::stall),
+            Map.entry("leak", Disturbances::leak),
+            Map.entry("pause", Disturbances::pause),
+            Map.entry("spike", Disturbances::spike),
+            Map.entry("roll", Disturbances::roll));
+
     @Override
     public String question() {
-        return "does an hour of load, rolls, canaries, leaks and kills lose work, or make nodes grow? --minutes N; needs rabbitmq-server";
+        return "does an hour of load, updates and faults lose work, or make nodes grow? --minutes N, --only TURNS; needs rabbitmq-server and PostgreSQL";
     }
 
     @Override
     public BenchReport run(BenchMain.Call call) {
         int minutes = call.number("--minutes", call.quick() ? 10 : 60);
         BenchFailure.unless(minutes >= 5, "--minutes must be at least 5, was: " + minutes);
+        List<Turn> turns = TURNS.stream()
+                .filter(turn -> call.includes(turn.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        BenchFailure.unless(
+                !turns.isEmpty(),
+                "--only must name some of "
+                        + TURNS.stream().map(Map.Entry::getKey).toList());
         BenchFailure.unless(RabbitBroker.isInstalled(), "rabbitmq-server is not installed");
         try {
             Path folder = Files.createTempDirectory("swell-soak-");
             log("the nodes' logs are in " + folder);
-            try (RabbitBroker broker = new RabbitBroker(Files.createDirectory(folder.resolve("broker")));
-                    SoakCluster cluster = new SoakCluster(folder, broker.port())) {
+            try (Database database = new Database();
+                    RabbitBroker broker = new RabbitBroker(Files.createDirectory(folder.resolve("broker")));
+                    SoakCluster cluster = new SoakCluster(folder, broker.port(), database.url())) {
                 Runtime.getRuntime().addShutdownHook(new Thread(broker::close));
                 RabbitAdmin queues = new RabbitAdmin(new CachingConnectionFactory("127.0.0.1", broker.port()));
                 queues.declareQueue(QueueBuilder.durable(SoakNode.QUEUE).build());
@@ -62,26 +89,31 @@ public final class Soak implements Bench {
                 Rig.await("all replicas", () -> cluster.status()
                         .filter(Disturbances::hasAllReplicas)
                         .isPresent());
-                return play(cluster, new SoakLoad(cluster, queues.getRabbitTemplate()), new Journal(folder), minutes);
+                Journal journal = new Journal(folder);
+                SoakLoad load = new SoakLoad(cluster, queues.getRabbitTemplate(), new WebBalancer(journal));
+                Disturbances trouble = new Disturbances(cluster, load, journal, database);
+                Growth growth = play(cluster, trouble, turns, Duration.ofMinutes(minutes));
+                load.finish();
+                return report(cluster, load, journal, trouble.incidents, growth);
             }
-        } catch (IOException | InterruptedException | ExecutionException | RuntimeException e) {
+        } catch (Exception e) {
             throw new BenchFailure(e.toString(), e);
         }
     }
 
-    private static BenchReport play(SoakCluster cluster, SoakLoad load, Journal journal, int minutes)
-            throws IOException, InterruptedException, ExecutionException {
-        long endNanos = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
+    /** Each turn is taken at least once. The last sixth of the time has no controller. */
+    private static Growth play(SoakCluster cluster, Disturbances trouble, List<Turn> turns, Duration length)
+            throws Exception {
+        Duration absence = length.dividedBy(6);
+        long endNanos = System.nanoTime() + length.minus(absence).toNanos();
         Growth growth = new Growth();
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         Future<?> sampling = sampler.scheduleAtFixedRate(() -> sample(cluster, growth), 1, 1, TimeUnit.MINUTES);
 
-        Disturbances trouble = new Disturbances(cluster, load, journal);
-        List<Runnable> turns = List.of(trouble::canary, trouble::killNode, trouble::leak, trouble::roll);
         Rig.sleep(CALM);
         trouble.killController();
-        for (int turn = 0; System.nanoTime() - endNanos < 0; turn++) {
-            turns.get(turn % turns.size()).run();
+        for (int turn = 0; turn < turns.size() || System.nanoTime() - endNanos < 0; turn++) {
+            turns.get(turn % turns.size()).take(trouble);
             Rig.sleep(CALM);
             if (sampling.isDone()) {
                 sampling.get(); // throws: a node that should stay has ended
@@ -89,14 +121,22 @@ public final class Soak implements Bench {
         }
         sampler.shutdown();
         sampler.awaitTermination(1, TimeUnit.MINUTES);
-        trouble.killController();
-        load.finish();
+        trouble.loseAllControllers(absence);
+        Rig.sleep(CALM);
+        return growth;
+    }
 
+    private static BenchReport report(
+            SoakCluster cluster, SoakLoad load, Journal journal, Incidents incidents, Growth growth) {
         BenchReport report = new BenchReport("soak")
-                .line("%d nodes were launched, at most %d ran at a time, and %d were killed"
-                        .formatted(cluster.pool.started(), cluster.pool.most(), trouble.killed.size()));
-        checkJobs(report, load.jobs.get(), journal, trouble.killed);
-        checkCalls(report, load, journal, trouble.killed);
+                .line("the pool launched %d nodes and had at most %d; %d JVMs were killed"
+                        .formatted(
+                                cluster.pool.started(),
+                                cluster.pool.most(),
+                                incidents.killed().size()));
+        checkJobs(report, load.jobs.get(), journal, incidents.killed());
+        checkCalls(report, load, journal, incidents);
+        checkExits(report, journal, incidents.killed());
         growth.report(report);
         return report;
     }
@@ -125,24 +165,24 @@ public final class Soak implements Bench {
                 .must(Must.atMost("jobs repeated without a kill", "", 0, repeats(elsewhere)));
     }
 
-    /** Callers go on sending to a killed node until the cluster notices. Such a call fails too, with the name of its replica. */
-    private static void checkCalls(BenchReport report, SoakLoad load, Journal journal, Set<Long> killed) {
+    /** A call that is sent to a killed node before its caller notices fails too, with the name of its replica. */
+    private static void checkCalls(BenchReport report, SoakLoad load, Journal journal, Incidents incidents) {
         List<Note> begun = journal.read(Event.CALL);
-        Set<String> ranThere = subjects(
-                begun.stream().filter(note -> killed.contains(note.pid())).toList());
-        List<Pattern> replicas = journal.read(Event.REPLICA).stream()
-                .filter(note -> killed.contains(note.pid()))
-                .map(note -> Pattern.compile(Pattern.quote(note.subject()) + "\\b"))
-                .toList();
-        List<SoakLoad.Failure> notBegunThere = load.failures.stream()
-                .filter(failure -> !ranThere.contains(Long.toString(failure.call())))
-                .toList();
-        List<SoakLoad.Failure> others = notBegunThere.stream()
-                .filter(failure -> replicas.stream()
-                        .noneMatch(name -> name.matcher(failure.text()).find()))
-                .toList();
-        report.line("%d calls failed while they ran on a killed node, and %d on their way to it"
-                .formatted(load.failures.size() - notBegunThere.size(), notBegunThere.size() - others.size()));
+        Set<String> ranThere = subjects(begun.stream()
+                .filter(note -> incidents.killed().contains(note.pid()))
+                .toList());
+        List<Note> replicas = journal.read(Event.REPLICA);
+        List<SoakLoad.Failure> others = new ArrayList<>(load.failures);
+        int ran = excuse(others, failure -> ranThere.contains(Long.toString(failure.call())));
+        int onTheirWay = excuse(others, failure -> replicas.stream()
+                .anyMatch(replica -> incidents.wasOnItsWayTo(replica.pid(), failure)
+                        && Pattern.compile(Pattern.quote(replica.subject()) + "\\b")
+                                .matcher(failure.text())
+                                .find()));
+        int outlasted = excuse(others, incidents::outlasted);
+        report.line(
+                "%d calls failed while they ran on a killed node, %d on their way to it, and %d timed out in a stall or spike"
+                        .formatted(ran, onTheirWay, outlasted));
         others.stream().limit(10).forEach(failure -> report.line(failure.toString()));
         TextTable table = new TextTable("calls", ">answered", ">failed", ">p50 ms", ">p99 ms", ">longest ms");
         load.millis.forEach((kind, times) -> table.row(
@@ -158,6 +198,28 @@ public final class Soak implements Bench {
                 .table(table)
                 .must(Must.atMost("other failed calls", "", 0, others.size()))
                 .must(Must.atMost("calls that ran twice", "", 0, repeats(begun)));
+    }
+
+    /** Removes the failures that have this excuse, and returns their number. */
+    private static int excuse(List<SoakLoad.Failure> failures, Predicate<SoakLoad.Failure> excuse) {
+        int before = failures.size();
+        failures.removeIf(excuse);
+        return before - failures.size();
+    }
+
+    private static void checkExits(BenchReport report, Journal journal, Set<Long> killed) {
+        Map<Long, String> reasons = new HashMap<>();
+        journal.read(Event.NODE_ENDS).forEach(note -> reasons.put(note.pid(), note.subject()));
+        List<Note> exited = journal.read(Event.NODE_BEGAN).stream()
+                .filter(node -> !killed.contains(node.pid())
+                        && ProcessHandle.of(node.pid()).isEmpty())
+                .filter(node -> !ORDERLY_END
+                        .matcher(reasons.getOrDefault(node.pid(), ""))
+                        .find())
+                .toList();
+        exited.forEach(node ->
+                report.line(node.subject() + " exited: " + reasons.getOrDefault(node.pid(), "without a shutdown")));
+        report.must(Must.atMost("other JVMs that exited", "", 0, exited.size()));
     }
 
     private static Set<String> subjects(List<Note> notes) {

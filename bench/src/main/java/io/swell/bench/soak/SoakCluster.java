@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionException;
@@ -36,10 +38,12 @@ final class SoakCluster implements AutoCloseable {
 
     private static final String SETTINGS =
             """
-            akka.scheduler.tick-duration = 30ms
+            swell.spring.web.deployment = web
             swell.deployments {
+              web.autoscaling { max-replicas = 3, slo.wait = 500ms }
               waiting { %1$s }
               computing { %1$s }
+              querying { %1$s }
               stream { %1$s }
               uploads { %1$s, http = true }
               # Only the pool offers this resource: a node outside it cannot be replaced.
@@ -53,6 +57,7 @@ final class SoakCluster implements AutoCloseable {
             """
                     .formatted(SERVICE, PoolProcesses.MARK);
 
+    private static final String CONTROLLER_ROLES = "controller, handle";
     private static final int HEAP_MEBIBYTES = 256;
 
     /** The second controller node has the controller for most of the run. */
@@ -64,14 +69,22 @@ final class SoakCluster implements AutoCloseable {
 
     private final int seed = BenchNode.freePort();
     private final Map<String, ChildJvm> nodes = new ConcurrentHashMap<>();
-    private final Queue<ChildJvm> controllersByAge = new ArrayDeque<>();
+    private final Map<String, Integer> ports = new HashMap<>();
+    private final Queue<String> controllersByAge = new ArrayDeque<>();
     private final Path folder;
-    private final int brokerPort;
+    private final List<String> sharedOptions;
     private int controllersStarted;
 
-    SoakCluster(Path folder, int brokerPort) {
+    SoakCluster(Path folder, int brokerPort, String databaseUrl) {
         this.folder = folder;
-        this.brokerPort = brokerPort;
+        this.sharedOptions = List.of(
+                "-XX:-AlwaysPreTouch",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-D" + SoakNode.FOLDER + "=" + folder,
+                "-D" + SoakNode.DATABASE + "=" + databaseUrl,
+                "-D" + SoakNode.ROUNDS + "=" + SoakNode.roundsToBurn(),
+                "-Dserver.address=127.0.0.1",
+                "-Dspring.rabbitmq.addresses=127.0.0.1:" + brokerPort);
         this.swell = Swell.node(ActorSystem.create(
                         Behaviors.empty(), NodeMain.SYSTEM_NAME, BenchNode.config(seed, seed, "handle", SETTINGS)))
                 .start();
@@ -88,38 +101,70 @@ final class SoakCluster implements AutoCloseable {
     void addControllers() throws IOException {
         while (controllersByAge.size() < 3) {
             controllersStarted++;
-            controllersByAge.add(add("controller" + controllersStarted, "controller, handle", ""));
+            controllersByAge.add("controller" + controllersStarted);
+            add("controller" + controllersStarted, CONTROLLER_ROLES, "");
         }
     }
 
-    private ChildJvm add(String name, String roles, String more) throws IOException {
-        int port = BenchNode.freePort();
+    private void add(String name, String roles, String more) throws IOException {
+        launch(name, roles, more);
+        String address = BenchNode.address(Objects.requireNonNull(ports.get(name)));
+        Rig.await(name + " to join", () -> StreamSupport.stream(
+                        Cluster.get(swell.system()).state().getMembers().spliterator(), false)
+                .anyMatch(member -> member.address().toString().equals(address)
+                        && member.status().equals(MemberStatus.up())));
+    }
+
+    /** A node that ran before gets its address and its state again. */
+    private void launch(String name, String roles, String more) throws IOException {
         String own =
                 """
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["%s"], roles = [%s] }
                 swell.cluster.state-folder = "%s"
                 """
-                        .formatted(port, BenchNode.address(seed), roles, folder.resolve(name));
-        List<String> options = List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-AlwaysPreTouch",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-Dconfig.file=" + Files.writeString(folder.resolve(name + ".conf"), SETTINGS + own + more),
-                "-D" + SoakNode.FOLDER + "=" + folder,
-                "-Dspring.rabbitmq.addresses=127.0.0.1:" + brokerPort);
+                        .formatted(
+                                ports.computeIfAbsent(name, first -> BenchNode.freePort()),
+                                BenchNode.address(seed),
+                                roles,
+                                folder.resolve(name));
+        List<String> options = new ArrayList<>(sharedOptions);
+        options.add("-Dconfig.file=" + Files.writeString(folder.resolve(name + ".conf"), SETTINGS + own + more));
+        options.add("-Dserver.port=" + BenchNode.freePort());
         ChildJvm jvm = ChildJvm.start(name, SoakNode.class, HEAP_MEBIBYTES, options);
-        nodes.put(name, jvm);
-        Files.createLink(folder.resolve(name + ".log"), jvm.log());
-        Rig.await(name + " to join", () -> StreamSupport.stream(
-                        Cluster.get(swell.system()).state().getMembers().spliterator(), false)
-                .anyMatch(member -> member.address().toString().equals(BenchNode.address(port))
-                        && member.status().equals(MemberStatus.up())));
-        return jvm;
+        Files.createLink(folder.resolve(name + "-" + jvm.pid() + ".log"), jvm.log());
+        Optional.ofNullable(nodes.put(name, jvm)).ifPresent(ChildJvm::close);
     }
 
-    void killController() {
-        controllersByAge.remove().kill();
+    /** The id of the process of the oldest controller node, which has the controller. */
+    long controllerPid() {
+        return node(controllersByAge.element()).pid();
+    }
+
+    /** Returns the id of its process. */
+    long killController() {
+        return kill(controllersByAge.remove());
+    }
+
+    /** Returns the ids of their processes. */
+    List<Long> killAllControllers() {
+        return controllersByAge.stream().map(this::kill).toList();
+    }
+
+    /** Does not wait for each to join, since none can before most are back. */
+    void restartAllControllers() throws IOException {
+        for (String name : controllersByAge) {
+            launch(name, CONTROLLER_ROLES, "");
+        }
+    }
+
+    private long kill(String name) {
+        node(name).kill();
+        return node(name).pid();
+    }
+
+    private ChildJvm node(String name) {
+        return Objects.requireNonNull(nodes.get(name), name);
     }
 
     /** Empty while no controller answers. */

@@ -12,11 +12,15 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +39,10 @@ final class SoakLoad {
     private static final Duration WAVE = Duration.ofMinutes(10);
     private static final int MOST_UPLOAD_BYTES = 400_000;
 
-    record Failure(String kind, long call, String text) {}
+    /** The kinds of calls that wait for the database. */
+    static final Set<String> OF_DATABASE = Set.of("querying", "web");
+
+    record Failure(String kind, long call, Instant began, Instant ended, String text) {}
 
     private interface Call {
         void make(long number) throws Exception;
@@ -54,18 +61,22 @@ final class SoakLoad {
     private final long beganNanos = System.nanoTime();
     private final SoakCluster cluster;
     private final Methods leaking;
+    private final Methods computing;
     private final List<Thread> senders;
     private volatile boolean isOver;
 
-    SoakLoad(SoakCluster cluster, AmqpTemplate broker) {
+    SoakLoad(SoakCluster cluster, AmqpTemplate broker, WebBalancer web) {
         this.cluster = cluster;
         this.leaking = cluster.swell.client("leaking", Methods.class);
         Methods waiting = cluster.swell.client("waiting", Methods.class);
-        Methods computing = cluster.swell.client("computing", Methods.class);
+        this.computing = cluster.swell.client("computing", Methods.class);
+        Methods querying = cluster.swell.client("querying", Methods.class);
         Methods stream = cluster.swell.client("stream", Methods.class);
         this.senders = List.of(
                 sender("waiting", 20, call -> expect(call, waiting.fetch(call))),
                 sender("computing", 8, call -> expect(call, computing.compute(call))),
+                sender("querying", 10, call -> expect(call, querying.query(call))),
+                sender("web", 10, call -> expect(Long.toString(call), web.post(call))),
                 sender("stream", 1, call -> read(stream, call)),
                 sender("uploads", 1, this::upload),
                 sender(
@@ -90,13 +101,13 @@ final class SoakLoad {
 
     private void check(String kind, Call call) {
         long number = numbers.incrementAndGet();
-        long began = System.nanoTime();
+        Instant began = Instant.now();
         Histogram times = millis.computeIfAbsent(kind, first -> new SynchronizedHistogram(2));
         try {
             call.make(number);
-            times.recordValue((System.nanoTime() - began) / 1_000_000);
+            times.recordValue(Math.max(0, Duration.between(began, Instant.now()).toMillis()));
         } catch (Exception e) {
-            failures.add(new Failure(kind, number, e.toString()));
+            failures.add(new Failure(kind, number, began, Instant.now(), e.toString()));
             Soak.log("call " + number + " of " + kind + " failed: " + e);
         }
     }
@@ -124,6 +135,18 @@ final class SoakLoad {
         expect(
                 Integer.toString(Arrays.hashCode(file)),
                 http.send(request, BodyHandlers.ofString()).body().strip());
+    }
+
+    /** Sends calls that need so many CPUs, and returns when all have ended. */
+    void spike(double cpus, Duration length) {
+        Duration gap = Duration.ofNanos((long) (SoakNode.BURNED.toNanos() / cpus));
+        List<CompletableFuture<Void>> calls = new ArrayList<>();
+        for (long left = length.dividedBy(gap); left > 0; left--) {
+            calls.add(CompletableFuture.runAsync(
+                    () -> check("spike", call -> expect(call, computing.burn(call))), threads));
+            Rig.sleep(gap);
+        }
+        calls.forEach(CompletableFuture::join);
     }
 
     /** Returns the id of the process that keeps the bytes, or 0 if the call failed. */

@@ -1,11 +1,18 @@
 package io.swell.bench.soak;
 
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.typed.Cluster;
+import com.zaxxer.hikari.HikariDataSource;
 import io.swell.Swell;
 import io.swell.bench.Rig;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.SwellDeployment;
 import io.swell.spring.boot.SwellAutoConfiguration;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,32 +20,54 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.amqp.RabbitAutoConfiguration;
+import org.springframework.boot.autoconfigure.web.servlet.DispatcherServletAutoConfiguration;
+import org.springframework.boot.autoconfigure.web.servlet.ServletWebServerFactoryAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** The Spring application that runs on the nodes of the soak test. */
-@ImportAutoConfiguration({SwellAutoConfiguration.class, RabbitAutoConfiguration.class})
+@ImportAutoConfiguration({
+    SwellAutoConfiguration.class,
+    RabbitAutoConfiguration.class,
+    ServletWebServerFactoryAutoConfiguration.class,
+    DispatcherServletAutoConfiguration.class
+})
+@Import(SoakWeb.class)
 public class SoakNode {
 
     static final String FOLDER = "soak.folder";
+    static final String DATABASE = "soak.database";
+    static final Duration BURNED = Duration.ofMillis(200);
     static final String QUEUE = "jobs";
+    static final String ROUNDS = "soak.rounds";
     static final int TOKENS = 10;
 
+    private static final BigInteger PRIME = BigInteger.TWO.pow(1_279).subtract(BigInteger.ONE);
+
     /** Each has the {@link Methods}, and is called for one of them. */
-    static final List<String> SERVICES = List.of("waiting", "computing", "stream", "uploads", "leaking");
+    static final List<String> SERVICES = List.of("waiting", "computing", "querying", "stream", "uploads", "leaking");
 
     /** Each answer depends on the number of its call, so that the caller notices an answer to another call. */
     public interface Methods {
         long fetch(long call);
 
         long compute(long call);
+
+        /** Uses a CPU for the time {@link #BURNED}. */
+        long burn(long call);
+
+        long query(long call);
 
         Stream<Long> tokens(long call);
 
@@ -49,10 +78,9 @@ public class SoakNode {
         long leak(long call, int bytes);
     }
 
-    private record Replica(Journal journal) implements Methods {
+    private record Replica(Journal journal, DataSource pool) implements Methods {
 
         private static final Queue<byte[]> LEAKED = new ConcurrentLinkedQueue<>();
-        private static final BigInteger PRIME = BigInteger.TWO.pow(1_279).subtract(BigInteger.ONE);
 
         @Override
         public long fetch(long call) {
@@ -66,6 +94,23 @@ public class SoakNode {
         public long compute(long call) {
             journal.note(Journal.Event.CALL, call);
             return BigInteger.valueOf(call).modPow(PRIME, PRIME).longValueExact();
+        }
+
+        /** Counts rounds, since a virtual thread has no CPU time. */
+        @Override
+        public long burn(long call) {
+            journal.note(Journal.Event.CALL, call);
+            BigInteger result = BigInteger.valueOf(call);
+            for (long round = Long.getLong(ROUNDS, 1); round > 0; round--) {
+                result = result.modPow(PRIME, PRIME);
+            }
+            return result.longValueExact();
+        }
+
+        @Override
+        public long query(long call) {
+            journal.note(Journal.Event.CALL, call);
+            return Database.echo(pool, call);
         }
 
         @Override
@@ -97,20 +142,65 @@ public class SoakNode {
     public static void main(String[] arguments) {
         ChildCommands commands = new ChildCommands();
         System.setOut(System.err);
-        new SpringApplicationBuilder(SoakNode.class)
-                .web(WebApplicationType.NONE)
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(SoakNode.class)
+                .web(WebApplicationType.SERVLET)
                 .bannerMode(Banner.Mode.OFF)
                 .run(arguments);
+        announce(
+                context.getBean(Swell.class).system(),
+                context.getBean(Journal.class),
+                context.getEnvironment().getRequiredProperty("local.server.port"));
         if (!Swell.isPoolProcess()) {
             commands.on("usage", none -> Growth.ofThisJvm()).serve();
         }
     }
 
+    private static void announce(ActorSystem<?> system, Journal journal, String webPort) {
+        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+        shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "soak-journal", () -> {
+            journal.note(Journal.Event.NODE_ENDS, shutdown.getShutdownReason().orElseThrow());
+            return CompletableFuture.completedFuture(Done.getInstance());
+        });
+        journal.note(Journal.Event.NODE_BEGAN, Cluster.get(system).selfMember().address());
+        if (Cluster.get(system).selfMember().hasRole("replica")) {
+            journal.note(
+                    Journal.Event.REPLICA, SoakWeb.name(ProcessHandle.current().pid()));
+            journal.note(Journal.Event.WEB_PORT, webPort);
+        }
+    }
+
+    /** The rounds of {@code burn} that take the time {@link #BURNED} on this machine. */
+    static long roundsToBurn() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        BigInteger number = BigInteger.TEN;
+        long rounds = 0;
+        for (int attempt = 0; attempt < 10; attempt++) { // only the last counts, when the code is compiled
+            long end = threads.getCurrentThreadCpuTime() + BURNED.toNanos();
+            for (rounds = 0; threads.getCurrentThreadCpuTime() < end; rounds++) {
+                number = number.modPow(PRIME, PRIME);
+            }
+        }
+        return rounds;
+    }
+
     @Bean
-    NodeCustomizer services() {
+    Journal journal() {
+        return journal;
+    }
+
+    /** With HikariCP's defaults, as in Spring Boot: ten connections, and a timeout of 30 s. */
+    @Bean
+    HikariDataSource pool() {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(System.getProperty(DATABASE));
+        return pool;
+    }
+
+    @Bean
+    NodeCustomizer services(DataSource pool) {
         return node -> SERVICES.forEach(name -> node.service(name, Methods.class, replica -> {
             journal.note(Journal.Event.REPLICA, replica.replica());
-            return new Replica(journal);
+            return new Replica(journal, pool);
         }));
     }
 
