@@ -83,6 +83,7 @@ class SilenceWatchTest {
 
     @Test
     void aLongerReportIntervalAllowsALongerSilence() {
+        silence.waited(SECOND / 2, 3 * SECOND);
         silence.waited(SECOND / 2, 4 * SECOND);
         assertThat(state.pace().interval()).isEqualTo(Duration.ofSeconds(2));
 

@@ -5,19 +5,25 @@ import java.time.Duration;
 /**
  * Decides how often processes may report, by how late the controller is.
  *
- * <p>The lag is how long a message waits in the controller's mailbox. When it exceeds a tenth of the interval, the
- * interval is doubled, up to {@link #WIDEST} times the configured one; when it stays below a hundredth, it is halved
- * again. Changes are at least an interval apart, since processes learn of a change with their next acknowledgement.
- * Reports never queue up: processes merge those that they cannot send yet.
+ * <p>The lag is how long a message waits in the controller's mailbox. When it stays above a tenth of the interval for a
+ * whole interval, the interval is doubled, up to {@link #WIDEST} times the configured one. A single long wait changes
+ * nothing: after a garbage collection or a take-over, the mailbox empties by itself. When the lag falls below a
+ * hundredth, the interval is halved again.
+ *
+ * <p>Changes are at least an interval apart, since processes learn of a change with their next acknowledgement. Reports
+ * never queue up: processes merge those that they cannot send yet.
  */
 public final class ReportPace {
 
     static final int WIDEST = 16;
 
+    private static final long NOT_LATE = Long.MAX_VALUE;
+
     private long baseMicros;
     private long intervalMicros;
     private long steppedMicros;
     private long lagMicros;
+    private long lateSinceMicros = NOT_LATE;
 
     public ReportPace(Duration interval, long nowMicros) {
         this.baseMicros = interval.toNanos() / 1_000;
@@ -28,10 +34,11 @@ public final class ReportPace {
     /** Notes how long a message has waited. */
     public void waited(long waitMicros, long nowMicros) {
         lagMicros = waitMicros;
+        lateSinceMicros = waitMicros > intervalMicros / 10 ? Math.min(lateSinceMicros, nowMicros) : NOT_LATE;
         if (nowMicros - steppedMicros < intervalMicros) {
             return;
         }
-        if (waitMicros > intervalMicros / 10 && intervalMicros < WIDEST * baseMicros) {
+        if (lateSinceMicros <= nowMicros - intervalMicros && intervalMicros < WIDEST * baseMicros) {
             step(intervalMicros * 2, nowMicros);
         } else if (waitMicros < intervalMicros / 100 && intervalMicros > baseMicros) {
             step(intervalMicros / 2, nowMicros);

@@ -20,7 +20,7 @@ class ReportPaceTest {
 
     @Test
     void widensWhenMessagesWaitAndNarrowsAgain() {
-        pace.waited(SECOND / 5, 2 * SECOND);
+        beLateForASecond();
         assertThat(pace.interval()).isEqualTo(Duration.ofSeconds(2));
         pace.waited(SECOND / 5 + 1, 4 * SECOND);
         assertThat(pace.interval()).isEqualTo(Duration.ofSeconds(4));
@@ -31,15 +31,25 @@ class ReportPaceTest {
     }
 
     @Test
+    void keepsTheIntervalAfterPausesFromWhichTheControllerRecovers() {
+        for (long second = 5; second < 50; second += 5) {
+            pace.waited(3 * SECOND, second * SECOND);
+            pace.waited(SECOND / 2, second * SECOND + SECOND / 2);
+            pace.waited(SECOND / 20, (second + 1) * SECOND);
+            assertThat(pace.interval()).isEqualTo(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
     void keepsTheIntervalBetweenTheTwoThresholds() {
-        pace.waited(SECOND / 5, 2 * SECOND);
+        beLateForASecond();
         pace.waited(SECOND / 20, 10 * SECOND);
         assertThat(pace.interval()).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
     void waitsForOneChangeToTakeEffectBeforeTheNext() {
-        pace.waited(SECOND / 5, 2 * SECOND);
+        beLateForASecond();
         pace.waited(SECOND, 3 * SECOND);
         assertThat(pace.interval()).isEqualTo(Duration.ofSeconds(2));
     }
@@ -63,7 +73,12 @@ class ReportPaceTest {
     @Test
     void extendsTheReportExpiryWithTheInterval() {
         assertThat(pace.expiryMicros(Duration.ofSeconds(3))).isEqualTo(3 * SECOND);
-        pace.waited(SECOND / 5, 2 * SECOND);
+        beLateForASecond();
         assertThat(pace.expiryMicros(Duration.ofSeconds(3))).isEqualTo(6 * SECOND);
+    }
+
+    private void beLateForASecond() {
+        pace.waited(SECOND / 5, SECOND);
+        pace.waited(SECOND / 5, 2 * SECOND);
     }
 }
