@@ -26,6 +26,7 @@ final class ProcessLoad {
     private final ProcessRows rows = new ProcessRows();
     private final BitSet partsSeen = new BitSet();
 
+    private int handles;
     private long held;
     private long receiving;
     private long firstReportMicros = NEVER;
@@ -56,9 +57,7 @@ final class ProcessLoad {
     }
 
     int handles() {
-        int[] sum = {0};
-        rows.forEach(row -> sum[0] += rows.handles(row));
-        return sum[0];
+        return handles;
     }
 
     Receipt receive(MetricsReport report, long nowMicros, Ledger ledger) {
@@ -248,6 +247,7 @@ final class ProcessLoad {
 
     private void handlesChanged(int ordinal, int before, int after, Ledger ledger) {
         if (before != after) {
+            handles += after - before;
             ledger.loads().handlesChanged(ordinal, before, after);
             if (before == 0 || after == 0) {
                 ledger.interest(id, ledger.loads().id(ordinal), after > 0);
