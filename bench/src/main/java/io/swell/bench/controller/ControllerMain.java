@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Leave;
@@ -18,6 +19,7 @@ import io.swell.node.NodeMain;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.TimedReports;
 import io.swell.shared.protocol.WireMessage;
 import java.io.IOException;
@@ -67,6 +69,7 @@ public final class ControllerMain {
                 .on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
                 .on("status", ignored -> main.status())
+                .on("handles", ignored -> main.handles())
                 .on("taken", main::taken)
                 .on("admitAtBegin", main::admitAtBegin)
                 .on("began", ignored -> main.begin.take())
@@ -143,6 +146,21 @@ public final class ControllerMain {
                         .filter(p -> p.state().equals("reporting"))
                         .count());
         return sums;
+    }
+
+    /** The handles of all processes, from the last page of the status. The pages of thousands of deployments would keep the controller busy. */
+    private Map<String, ?> handles() {
+        StatusPage.Cursor afterAllDeployments = new StatusPage.Cursor("~", 0);
+        StatusPage page = AskPattern.<ControllerCommand, StatusPage>ask(
+                        Swell.get(system).controller(),
+                        replyTo -> new ControllerCommand.GetStatus(replyTo, afterAllDeployments, 0),
+                        PATIENCE,
+                        system.scheduler())
+                .toCompletableFuture()
+                .join();
+        return Map.of(
+                "handles",
+                page.status().processes().stream().mapToLong(p -> p.handles()).sum());
     }
 
     private Map<String, ?> members() {

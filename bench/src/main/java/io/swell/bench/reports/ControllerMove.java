@@ -7,6 +7,7 @@ import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.ChildJvm;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A planned fail-over of the controller: a second node with the role {@code controller} joins, then the first one
@@ -20,10 +21,7 @@ final class ControllerMove implements AutoCloseable {
     /** Long enough for Distributed Data to copy the first controller's targets to the second node. */
     private static final Duration STANDS_BY = Duration.ofSeconds(5);
 
-    /**
-     * Time between requests for the status. It is longer than {@link #STEP}: a status of 2,000 deployments takes a
-     * while.
-     */
+    /** Time between requests for the totals, which take the controller's time too. */
     private static final Duration GLANCE = Duration.ofMillis(200);
 
     private final Site site;
@@ -65,14 +63,19 @@ final class ControllerMove implements AutoCloseable {
         Rig.await("the new controller", STEP, () -> successor.ask("began").has("nanoTime"));
         site.sender.ask("introduceController");
         long began = successor.ask("began").get("nanoTime").asLong();
+        AtomicLong right = new AtomicLong();
         try {
-            Rig.await("the new controller's totals to be correct", GLANCE, () -> isRight(before, sent));
+            // The whole status takes a new controller a second, so it only confirms what the number of handles shows.
+            Rig.await("the new controller's totals to be correct", GLANCE, () -> {
+                long handles = successor.ask("handles").get("handles").asLong();
+                right.set(System.nanoTime());
+                return handles == sent.get("handles").asLong() && isRight(before, sent);
+            });
         } catch (BenchFailure e) {
             throw new BenchFailure(
                     e.getMessage() + ". Handles: " + sent + ", before: " + before + ", now: " + successor.ask("status"),
                     e);
         }
-        long right = System.nanoTime();
         Rig.sleep(Duration.ofSeconds(5));
         BenchFailure.unless(
                 isRight(before, sent), "the new controller's totals became wrong again: " + successor.ask("status"));
@@ -81,7 +84,7 @@ final class ControllerMove implements AutoCloseable {
                 ordered == 0, "the new controller started " + ordered + " replicas though all were running");
         successor.requireCleanLog();
         handoverMillis = (began - left) / 1e6;
-        rightMillis = (right - began) / 1e6;
+        rightMillis = (right.get() - began) / 1e6;
     }
 
     ChildJvm successor() {
