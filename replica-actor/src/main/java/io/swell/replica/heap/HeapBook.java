@@ -40,6 +40,9 @@ public final class HeapBook {
     /** Collectors clear old garbage before it fills the heap, and are done within so many seconds with a collection. */
     private static final int PERSISTENT = 16;
 
+    /** A node that has not collected for so many seconds makes little garbage, so its latest reading may be far behind a leak. */
+    private static final int QUIET_SECONDS = 5;
+
     private final long max;
     private final long own;
     private final Growth growth = new Growth();
@@ -59,6 +62,8 @@ public final class HeapBook {
     private long live;
     private int pauseSeconds = SHORTEST_PAUSE_SECONDS;
     private long waitedSeconds;
+    private long secondsSinceReading;
+    private long risePerSecond;
 
     /** @param own what the process uses without replicas */
     public HeapBook(long max, long own) {
@@ -70,6 +75,10 @@ public final class HeapBook {
 
     /** Takes in a collection that the JVM has made by itself; at most one a second. */
     public void observe(Collected heap) {
+        if (!heap.isComplete()) {
+            risePerSecond = (heap.bytes() - latest.getLast()) / Math.max(1, secondsSinceReading);
+        }
+        secondsSinceReading = 0;
         latest.add(heap.bytes());
         if (latest.size() > PERSISTENT) {
             latest.remove();
@@ -131,7 +140,8 @@ public final class HeapBook {
             return true;
         }
         forgetStarts();
-        long upper = latest.getLast();
+        long unseenRise = ++secondsSinceReading < QUIET_SECONDS ? 0 : risePerSecond * secondsSinceReading;
+        long upper = latest.getLast() + Math.max(0, unseenRise);
         boolean isInDoubt = upper - live >= NOTABLE * max
                 || live >= ReplicaHostSettings.FULL_HEAP * max
                 || pauseSeconds == SHORTEST_PAUSE_SECONDS;
@@ -152,6 +162,7 @@ public final class HeapBook {
         }
         forgetStarts();
         observe(heap);
+        risePerSecond = grown > 0 ? 0 : (live - before) / Math.max(1, waitedSeconds);
         pauseSeconds = live - before >= NOTABLE * max
                 ? SHORTEST_PAUSE_SECONDS
                 : Math.min(LONGEST_PAUSE_SECONDS, 2 * pauseSeconds);

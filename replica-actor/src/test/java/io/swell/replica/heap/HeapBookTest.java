@@ -76,6 +76,41 @@ class HeapBookTest {
         assertThat(report(1).leak()).contains("heap keeps growing");
     }
 
+    /** The leak is all that the node allocates, so the JVM collects only each time it has filled the young generation. */
+    @Test
+    void aLeakIsFoundBetweenRareCollections() {
+        Seeds.check(100, random -> {
+            HeapBook quiet = new HeapBook(1_000 * MIB, 30 * MIB);
+            int young = Seeds.between(random, 100, 300);
+            int collectedAt = 30;
+            for (int mib = 30; mib < 840; mib += 2) {
+                if (mib - collectedAt >= young) {
+                    quiet.observe(new Collected(mib * MIB, false));
+                    collectedAt = mib;
+                }
+                if (quiet.isCollectionDue(true)) {
+                    quiet.measured(new Collected(mib * MIB, true));
+                    collectedAt = mib;
+                }
+            }
+            assertThat(quiet.report(any -> 1, false, "").leak()).contains("heap keeps growing");
+        });
+    }
+
+    @Test
+    void aNodeThatFallsQuietAfterABurstIsCollectedOnce() {
+        book.observe(new Collected(300 * MIB, false));
+        int collections = 0;
+        for (int second = 0; second < 3_600; second++) {
+            if (book.isCollectionDue(true)) {
+                book.measured(new Collected(30 * MIB, true));
+                collections++;
+            }
+        }
+
+        assertThat(collections).isOne();
+    }
+
     @Test
     void aCacheWithOldGarbageIsNoLeakAndIsSeldomCollected() {
         Seeds.check(100, random -> {
