@@ -80,6 +80,9 @@ final class SoakCluster implements AutoCloseable {
         this.sharedOptions = List.of(
                 "-XX:-AlwaysPreTouch",
                 "-XX:+ExitOnOutOfMemoryError",
+                // The pool's nodes share the controller's standard output, which carries its answers.
+                "-XX:+DisplayVMOutputToStderr",
+                "-Xlog:gc:file=" + folder.resolve("gc-%p.log") + ":time",
                 "-D" + SoakNode.FOLDER + "=" + folder,
                 "-D" + SoakNode.DATABASE + "=" + databaseUrl,
                 "-D" + SoakNode.ROUNDS + "=" + SoakNode.roundsToBurn(),
