@@ -103,13 +103,10 @@ public final class NodeKills implements Bench {
                 System.err.println(line);
                 report.line(line);
             }
-            Rig.await("the last job", () -> queue.finished() + queue.cutOff() == queue.added());
-            oldestFirst.forEach(this::kill);
-            long began = System.nanoTime();
-            Rig.await("the nodes to end without a controller", () -> processes.living() == 0);
-            return report.line("all controllers killed: no node left after %d s; %d jobs ran"
-                            .formatted(
-                                    Duration.ofNanos(System.nanoTime() - began).toSeconds(), queue.finished()))
+            oldestFirst.forEach(controller -> controller.jvm().kill());
+            queue.add(JOB);
+            Rig.await("the last jobs, without a controller", () -> queue.finished() + queue.cutOff() == queue.added());
+            return report.line("all controllers killed: the node went on; %d jobs ran".formatted(queue.finished()))
                     .must(Must.atMost("nodes above those needed", "", 0, surplus))
                     .must(Must.atMost("jobs cut off", "", 0, queue.cutOff()));
         }
