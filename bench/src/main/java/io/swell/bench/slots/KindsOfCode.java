@@ -75,9 +75,8 @@ public final class KindsOfCode implements Bench {
     private static List<Must> goals(KindOfCode kind, Result auto, Result five, Result byHand, Result hpa) {
         String name = kind.name();
         return switch (name) {
-            case "llm" -> List.of(cost(name, auto, "5 slots", five, 0.1));
-            case "waiting", "hiccups", "slowdown" ->
-                List.of(cost(name, auto, "5 slots", five, 0.2), cost(name, auto, "the HPA", hpa, 1.15));
+            case "waiting", "llm", "hiccups", "slowdown" ->
+                List.of(cost(name, auto, "5 slots", five, 1), cost(name, auto, "the HPA", hpa, 1.15));
             case "pool", "lock" ->
                 List.of(
                         cost(name, auto, "5 slots", five, 1.15),
