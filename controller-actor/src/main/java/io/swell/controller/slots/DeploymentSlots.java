@@ -29,6 +29,9 @@ public final class DeploymentSlots {
     /** Slots grow only when calls end, which may take longer than a node needs to start. */
     private static final double LONGEST_GROWTH_SECONDS = 60;
 
+    /** Within this time a pool has opened its connections again after an outage, and hosts have reported that. */
+    private static final double POOL_OPENING_SECONDS = 20;
+
     /** Begins a saved state: "slo" and the number of its format. */
     private static final int FORMAT = 0x736c6f01;
 
@@ -49,6 +52,9 @@ public final class DeploymentSlots {
 
     /** For how long calls have been queued without a rise of the slots. */
     private double stuckSeconds;
+
+    /** For how long hosts have seen calls wait for a connection, while others were answered. */
+    private double poolWaitSeconds;
 
     private boolean hasQueue;
     private int replicas;
@@ -176,7 +182,13 @@ public final class DeploymentSlots {
         }
         heap.observe(use.heap(), window.seconds());
         slots.fit(profile.isMature() || use.cpu() > config.cpu() / 4 ? fitting() : Integer.MAX_VALUE, heap.slots());
-        if (use.poolSlots() > 0 && window.answers() > 0) {
+        if (use.poolSlots() == 0) {
+            poolWaitSeconds = 0;
+        } else if (window.answers() > 0) {
+            poolWaitSeconds += window.seconds();
+            if (poolWaitSeconds > POOL_OPENING_SECONDS) {
+                slots.doubtConcurrencyAbove(use.poolSlots());
+            }
             slots.fitPool(use.poolSlots());
         }
         double drainSeconds = window.seconds() * now.queued() / Math.max(0, before.queued() - now.queued());

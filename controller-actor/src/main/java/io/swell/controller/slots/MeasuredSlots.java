@@ -117,6 +117,11 @@ final class MeasuredSlots {
         byHeap = ofHeap > MARGIN * byHeap || ofHeap >= bound ? ofHeap : Math.min(byHeap, ofHeap);
     }
 
+    /** Calls have long waited for a connection while so many ran. A higher concurrency that seemed to work included such waits. */
+    void doubtConcurrencyAbove(int running) {
+        worked = Math.min(worked, running);
+    }
+
     /** Hosts have seen calls wait for a connection while so many ran. A pool that was still opening its connections must not count. */
     void fitPool(int running) {
         int enough = (int) Math.max(running, Math.round(worked / MARGIN));

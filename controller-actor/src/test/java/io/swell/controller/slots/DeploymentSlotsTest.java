@@ -139,6 +139,30 @@ class DeploymentSlotsTest {
     }
 
     @Test
+    void aPoolThatIsOverloadedWhenAutoIsAppliedSetsTheLimitOnceTheWaitsHaveLasted() {
+        slots = new DeploymentSlots(new SlotConfig(50, false, 1)).with(AUTO);
+        DeploymentId id = new DeploymentId("orders");
+        List<Integer> limits = new ArrayList<>();
+        long workedMicros = 0;
+        for (int second = 0; second < 30; second++) {
+            int calls = Math.min(30, slots.present());
+            HostUse.Share share = new HostUse.Share(id, 1, 0.01, false, 0, calls, 0, 50, Math.max(0, calls - 10));
+            slots.setUse(
+                    Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
+                            .get(id)));
+            workedMicros += calls * 1_000_000L;
+            slots.watch(
+                    new Totals(second * 1_000_000L, 20L * second, 20L * second, 0, 0, workedMicros, 0, calls, 1), true);
+            limits.add(slots.most());
+        }
+
+        assertThat(limits.get(10))
+                .as("the pool may still be opening connections")
+                .isGreaterThan(15);
+        assertThat(limits).endsWith(10);
+    }
+
+    @Test
     void aTestOfAPoolsLimitCanRaiseItButNotLowerIt() {
         MeasuredSlots rule = new MeasuredSlots(200);
         rule.adopt(9);
