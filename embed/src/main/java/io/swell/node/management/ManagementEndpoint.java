@@ -126,6 +126,9 @@ public final class ManagementEndpoint {
                         seconds + 5 + "s",
                         "akka.http.server.server-header",
                         "",
+                        // HAProxy checks health with HTTP/1.0 and no Host. Browsers always send one.
+                        "akka.http.server.default-host-header",
+                        "localhost",
                         "akka.http.server.remote-address-attribute",
                         "on",
                         "akka.http.server.parsing.error-handler",

@@ -128,6 +128,11 @@ class EndpointDefenceTest {
                 .contains("body must be complete");
     }
 
+    @Test
+    void answersTheHealthCheckOfHaproxyWhichNamesNoHost() throws Exception {
+        assertThat(talk("GET /alive HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200 ");
+    }
+
     /** A request without a Host header, and the first bytes of TLS. */
     @ParameterizedTest(name = "{index}")
     @ValueSource(strings = {"GET /deployments HTTP/1.1", "\u0016\u0003\u0001\u0002"})
