@@ -39,7 +39,7 @@ final class ShortageLog {
             if (before.contains(deployment) && fleet.canStart(deployment) && logged.add(deployment)) {
 
                 log.warn(
-                        "No node has capacity for all replicas of a deployment: add nodes, or lower its resources. deployment={} why={}",
+                        "No node has capacity for all replicas of a deployment: add nodes, raise a pool's max-nodes, or lower the resources that it lacks. deployment={} why={}",
                         deployment,
                         fleet.of(deployment).detail());
             }

@@ -55,7 +55,7 @@ class ShortageLogTest {
         scaleTo(3);
 
         LoggingTestKit.warn(
-                        "No node has capacity for all replicas of a deployment: add nodes, or lower its resources. deployment=echo why=2 replicas fit on no node: ")
+                        "No node has capacity for all replicas of a deployment: add nodes, raise a pool's max-nodes, or lower the resources that it lacks. deployment=echo why=2 replicas fit on no node: ")
                 .withOccurrences(1)
                 .expect(KIT.system(), () -> {
                     checkUntil(60);

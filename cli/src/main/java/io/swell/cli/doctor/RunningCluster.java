@@ -21,6 +21,8 @@ public final class RunningCluster {
     /** The same; it ends the reason. */
     private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*");
 
+    private static final Pattern AT_MAXIMUM = Pattern.compile("(at|by) max-replicas");
+
     private RunningCluster() {}
 
     /** The findings, which include declared deployments that the cluster lacks. */
@@ -32,6 +34,11 @@ public final class RunningCluster {
             }
             health(deployment).ifPresent(findings::add);
             bottleneck(deployment).forEach(findings::add);
+            if (queuesAtItsMaximum(deployment)) {
+                findings.add(
+                        "the calls of " + deployment.name() + " wait longer than they run, and it is at max-replicas:"
+                                + " raise that, or widen what the line slots of swell status names");
+            }
             Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());
             if (onlyLocal.find()) {
                 findings.add("in " + deployment.name() + ", " + onlyLocal.group());
@@ -65,6 +72,17 @@ public final class RunningCluster {
                                 "the file declares " + deployment.id()
                                         + ", but the cluster does not have it: run swell apply, or restart the controller nodes with this file"));
         return findings;
+    }
+
+    /** A worker's jobs are meant to wait, and a bottleneck has a finding of its own. */
+    private static boolean queuesAtItsMaximum(DeploymentView deployment) {
+        Performance recent = deployment.performance();
+        return recent != null
+                && recent.bottleneck().isEmpty()
+                && recent.waitSeconds() > recent.workSeconds()
+                && deployment.queued() > 0
+                && !"backlog".equals(deployment.policy())
+                && AT_MAXIMUM.matcher(deployment.reason()).find();
     }
 
     private static List<String> bottleneck(DeploymentView deployment) {
@@ -104,6 +122,9 @@ public final class RunningCluster {
         }
         if (detail.contains("may leak: ")) {
             return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
+        }
+        if (detail.contains("a server has one replica on each node")) {
+            return "add nodes with the role replica, or raise the max-nodes of their pool";
         }
         return detail.contains("on no node")
                 ? "add nodes with the role replica, or lower its resources"

@@ -38,6 +38,26 @@ class RunningClusterTest {
     }
 
     @Test
+    void namesTheBoundThatKeepsCallsWaiting() throws IOException {
+        String status =
+                """
+                {"deployments": [
+                  {"name": "orders", "health": "healthy", "queued": 20, "reason": "holds 2: sized for 6.3 busy replicas, at max-replicas",
+                   "performance": {"waitSeconds": 1.0, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""}},
+                  {"name": "cart", "health": "healthy", "queued": 1, "reason": "holds 2: sized for 2.1 busy replicas, at max-replicas",
+                   "performance": {"waitSeconds": 0.01, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""}},
+                  {"name": "shop", "health": "degraded", "reason": "holds 3",
+                   "detail": "1 replica fits on no node: a server has one replica on each node that serves callers"}]}
+                """;
+
+        assertThat(RunningCluster.findings(
+                        new JsonMapper().findAndRegisterModules().readValue(status, DeploymentsView.class), List.of()))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("orders", "max-replicas"),
+                        line -> assertThat(line).contains("shop", "max-nodes").doesNotContain("resources"));
+    }
+
+    @Test
     void advisesNoNodesForADeploymentThatCrashesThem() throws IOException {
         String status =
                 """

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DecisionText {
 
-    private static final String KEPT = "; replicas are kept, see fallback";
+    private static final String KEPT = "; no replica is removed until reports come";
 
     private final Decision decision;
     private final Basis basis;

@@ -121,7 +121,7 @@ class DecisionTextTest {
         timeline.demand(2)
                 .heard(new Coverage(10, 4, 0, 0, true, 0, false))
                 .holds(10)
-                .says(fewer + "only 4 of 10 processes report; replicas are kept, see fallback");
+                .says(fewer + "only 4 of 10 processes report; no replica is removed until reports come");
         timeline.heard(new Coverage(10, 10, 0, 0, false, 0, false))
                 .holds(10)
                 .says(fewer + "not every process has reported for a whole look-back-period yet");
@@ -141,10 +141,10 @@ class DecisionTextTest {
         timeline.heard(new Coverage(0, 0, 0, 0, true, 0, false))
                 .demand(0)
                 .holds(10)
-                .says("holds 10: no load reports yet; replicas are kept, see fallback");
+                .says("holds 10: no load reports yet; no replica is removed until reports come");
         timeline.heard(new Coverage(3, 0, 0, 0, true, 0, false))
                 .holds(10)
-                .says("holds 10: no load reports from 3 processes; replicas are kept, see fallback");
+                .says("holds 10: no load reports from 3 processes; no replica is removed until reports come");
     }
 
     @Test
