@@ -7,6 +7,7 @@ import io.swell.server.ServerLoad;
 import io.swell.server.ServerRequest;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.OpenRequests;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;

@@ -3,6 +3,9 @@ package io.swell.node.servers;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.server.ServerLoad.Usage;
+import io.swell.shared.load.OpenRequests;
+import io.swell.shared.load.PoolUse;
+import io.swell.shared.load.ServerGauge;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -112,14 +115,16 @@ final class ServerSampler {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - sampledNanos) / 1e9);
         sampledNanos = now;
-        List<Usage> executors = queues.values().stream()
+        List<PoolUse> executors = queues.values().stream()
                 .map(queue -> queue.sample(now, seconds))
+                .map(ServerSampler::useOf)
                 .toList();
-        List<Usage> connections = pools.stream()
+        List<PoolUse> connections = pools.stream()
                 .map(pool -> {
                     Usage usage = pool.usage.get();
                     return usage.waiting() > 0 || now - pool.usedNanos < USED_NANOS ? usage : new Usage(1, 0, 0);
                 })
+                .map(ServerSampler::useOf)
                 .toList();
         requests.estimate(gauge.sample(executors, connections, requests.inside(), requests.limit()));
     }
@@ -143,6 +148,10 @@ final class ServerSampler {
                 totals,
                 new ServerGauge.Cpu(Math.min(offered, whole.processors()), used, own.cpu(), own.waiting()),
                 seconds);
+    }
+
+    private static PoolUse useOf(Usage usage) {
+        return new PoolUse(usage.size(), usage.busy(), usage.waiting());
     }
 
     private static long compiledMillis() {

@@ -21,6 +21,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.DirectoryCommand;

@@ -1,8 +1,7 @@
-package io.swell.node.servers;
+package io.swell.shared.load;
 
-import io.swell.node.servers.OpenRequests.Totals;
-import io.swell.node.servers.OpenRequests.Unseen;
-import io.swell.server.ServerLoad.Usage;
+import io.swell.shared.load.OpenRequests.Totals;
+import io.swell.shared.load.OpenRequests.Unseen;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +10,10 @@ import java.util.Map;
  * Works out how full a node is, and how many of its requests wait. A node is as full as the fullest of its parts. So a request that
  * waits for another service fills only a thread, and one that holds no thread fills nothing. Pure; one thread only.
  */
-final class ServerGauge {
+public final class ServerGauge {
 
     /** What can be full. */
-    enum Part {
+    public enum Part {
         CPU("its CPU"),
         THREADS("the server's threads"),
         CONNECTIONS("its connection pool"),
@@ -22,7 +21,7 @@ final class ServerGauge {
         /** Requests are late although nothing else is full: an event loop blocks, or other processes take the CPU. */
         QUEUE("the server's queue or a busy machine");
 
-        final String words;
+        public final String words;
 
         Part(String words) {
             this.words = words;
@@ -37,10 +36,10 @@ final class ServerGauge {
      * @param ofThreads used by the threads that run requests
      * @param waiting of those threads, how many waited for a processor
      */
-    record Cpu(double offered, double used, double ofThreads, double waiting) {}
+    public record Cpu(double offered, double used, double ofThreads, double waiting) {}
 
     /** The means of about a second, as in {@code ServerUse}. */
-    record Reading(
+    public record Reading(
             double utilization, Part fullest, double running, double queued, double cpu, boolean lacksConnections) {}
 
     /** Share of the CPU at which a node is full, as for any replica. */
@@ -60,17 +59,17 @@ final class ServerGauge {
      *
      * @param inside requests that have had their turn
      */
-    Unseen sample(List<Usage> executors, List<Usage> pools, int inside, int limit) {
+    public Unseen sample(List<PoolUse> executors, List<PoolUse> pools, int inside, int limit) {
         int before = 0;
         double threads = 0;
-        for (Usage executor : executors) {
+        for (PoolUse executor : executors) {
             before += executor.waiting();
             threads = Math.max(threads, executor.size() == 0 ? 0 : (double) executor.busy() / executor.size());
         }
         int forConnection = 0;
         double connections = 0;
         boolean lacksConnections = false;
-        for (Usage pool : pools) {
+        for (PoolUse pool : pools) {
             forConnection += pool.waiting();
             lacksConnections |= pool.waiting() > 0 && pool.busy() < pool.size();
             // Jobs and scheduled methods use the pool too.
@@ -89,7 +88,7 @@ final class ServerGauge {
     }
 
     /** @param seconds since the previous reading */
-    Reading read(Totals requests, Cpu cpu, double seconds) {
+    public Reading read(Totals requests, Cpu cpu, double seconds) {
         waitingForCpu = cpu.waiting();
         processors = cpu.offered();
         double queued = requests.queuedSeconds() / seconds;

@@ -1,6 +1,5 @@
-package io.swell.node.servers;
+package io.swell.shared.load;
 
-import io.swell.shared.load.LoadMeter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -16,10 +15,10 @@ import java.util.function.LongSupplier;
  *
  * @param <R> a request
  */
-final class OpenRequests<R> {
+public final class OpenRequests<R> {
 
     /** What happens to a request that arrives. */
-    enum Admission {
+    public enum Admission {
         RUNS,
         WAITS,
         REFUSED
@@ -31,7 +30,7 @@ final class OpenRequests<R> {
      * @param before in the server's queue, so that they have not begun
      * @param inside for a connection or a CPU
      */
-    record Unseen(int before, int inside) {}
+    public record Unseen(int before, int inside) {}
 
     /**
      * What a removal of the node would cut off now.
@@ -41,7 +40,7 @@ final class OpenRequests<R> {
      * @param arrivedNanos when the last request or stream arrived
      * @param hasServed whether any has ever arrived
      */
-    record Open(
+    public record Open(
             int requests,
             long oldestNanos,
             int streams,
@@ -54,7 +53,7 @@ final class OpenRequests<R> {
      *
      * @param insideSeconds their time in the application, with its waits
      */
-    record Totals(
+    public record Totals(
             double insideSeconds, double runningSeconds, double queuedSeconds, long ended, long late, int streams) {}
 
     private final LoadMeter meter;
@@ -86,14 +85,14 @@ final class OpenRequests<R> {
     private long late;
 
     /** @param reportSoon makes the next load report urgent */
-    OpenRequests(LoadMeter meter, LongSupplier nanoTime, Runnable reportSoon) {
+    public OpenRequests(LoadMeter meter, LongSupplier nanoTime, Runnable reportSoon) {
         this.meter = meter;
         this.nanoTime = nanoTime;
         this.reportSoon = reportSoon;
         this.changedNanos = nanoTime.getAsLong();
     }
 
-    synchronized Admission begin(R request, long nowNanos) {
+    public synchronized Admission begin(R request, long nowNanos) {
         arrivedNanos = nowNanos;
         hasServed = true;
         boolean waits = inside >= limit;
@@ -111,7 +110,7 @@ final class OpenRequests<R> {
     }
 
     /** Ends a request's load, and returns those whose turn it is now. */
-    synchronized List<R> end(R request, boolean hasFailed, boolean isLate, long nowNanos) {
+    public synchronized List<R> end(R request, boolean hasFailed, boolean isLate, long nowNanos) {
         requests.remove(request);
         line.remove(request);
         ended++;
@@ -121,7 +120,7 @@ final class OpenRequests<R> {
     }
 
     /** Returns the requests whose turn it is now. */
-    synchronized List<R> limitTo(int most, int mostWaiting) {
+    public synchronized List<R> limitTo(int most, int mostWaiting) {
         limit = most;
         mostInLine = mostWaiting;
         return admit(nanoTime.getAsLong());
@@ -138,17 +137,17 @@ final class OpenRequests<R> {
         return admitted;
     }
 
-    synchronized void beginStream(R stream) {
+    public synchronized void beginStream(R stream) {
         arrivedNanos = nanoTime.getAsLong();
         hasServed = true;
         streams.put(stream, arrivedNanos);
     }
 
-    synchronized void endStream(R stream) {
+    public synchronized void endStream(R stream) {
         streams.remove(stream);
     }
 
-    void estimate(Unseen waiting) {
+    public void estimate(Unseen waiting) {
         boolean hasJumped;
         synchronized (this) {
             if (!waiting.equals(unseen)) {
@@ -183,15 +182,15 @@ final class OpenRequests<R> {
     }
 
     /** Requests that have had their turn. */
-    int inside() {
+    public int inside() {
         return inside;
     }
 
-    int limit() {
+    public int limit() {
         return limit;
     }
 
-    synchronized Totals takeTotals() {
+    public synchronized Totals takeTotals() {
         integrate(nanoTime.getAsLong());
         Totals totals =
                 new Totals(insideNanos / 1e9, runningNanos / 1e9, queuedNanos / 1e9, ended, late, streams.size());
@@ -203,7 +202,7 @@ final class OpenRequests<R> {
         return totals;
     }
 
-    synchronized Open open() {
+    public synchronized Open open() {
         return new Open(
                 requests.size(),
                 requests.values().stream().findFirst().orElse(0L),
