@@ -11,6 +11,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ class ServerScalingTest {
                                         node.running(),
                                         node.queued(),
                                         0,
-                                        node.lacksConnections()),
+                                        node.lacksConnections(),
+                                        Optional.empty()),
                                 second * 1_000_000);
             }
             double running = nodes.stream().mapToDouble(Node::running).sum();

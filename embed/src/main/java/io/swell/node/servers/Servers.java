@@ -31,6 +31,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -185,7 +186,8 @@ public final class Servers {
                             now.running(),
                             now.queued(),
                             now.cpu(),
-                            now.lacksConnections());
+                            now.lacksConnections(),
+                            Optional.empty());
                     links.controller().tell(use);
                     system.eventStream().tell(new EventStream.Publish<>(use)); // for a recording
                 }

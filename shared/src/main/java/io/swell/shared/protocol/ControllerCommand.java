@@ -12,6 +12,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -393,10 +394,11 @@ public sealed interface ControllerCommand {
      * How full one node of a deployment with {@code server = true} was in the last second. Its requests are in its load report.
      *
      * @param utilization of its fullest part; 1 if that is full, and more if the node uses more CPU than it offers
-     * @param fullest that part, in words
+     * @param fullest the words of that {@link Part}
      * @param running requests that waited for nothing in the node, on average
-     * @param cpu processors that its requests used
-     * @param lacksConnections whether requests wait because a database accepts no further connection
+     * @param cpu processors that the application used, on any thread
+     * @param lacksConnections whether most of the queue is incurable; for controllers of version 0.6
+     * @param progress empty from a node of version 0.6
      */
     record ServerUse(
             DeploymentId deployment,
@@ -407,8 +409,33 @@ public sealed interface ControllerCommand {
             double running,
             double queued,
             double cpu,
-            boolean lacksConnections)
-            implements ControllerCommand, WireMessage {}
+            boolean lacksConnections,
+            Optional<Progress> progress)
+            implements ControllerCommand, WireMessage {
+
+        /**
+         * Whether a node's requests move.
+         *
+         * @param endedPerSecond requests that ended, also with a failure
+         * @param incurable of the queued requests, those that more nodes would not help: their database accepts no further connection
+         * @param awaited the words of the {@link Part} that most requests inside the application wait for
+         */
+        public record Progress(double endedPerSecond, double incurable, String awaited) {}
+
+        public Part part() {
+            return Part.ofWords(fullest);
+        }
+
+        /** What holds up the requests inside the application. Those in the server's queue only wait for them. */
+        public Part awaited() {
+            return progress.map(known -> Part.ofWords(known.awaited())).orElse(Part.UNKNOWN);
+        }
+
+        /** The queued requests that more nodes would help. */
+        public double curableQueue() {
+            return Math.max(0, queued - progress.map(Progress::incurable).orElse(lacksConnections ? queued : 0));
+        }
+    }
 
     /**
      * Whether the jobs of some replicas move.

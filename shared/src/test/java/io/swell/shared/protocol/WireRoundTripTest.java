@@ -70,6 +70,7 @@ class WireRoundTripTest {
     /** Parts that version 0.1 does not send. */
     private static final Map<Class<?>, List<String>> NEWER = Map.ofEntries(
             Map.entry(ControllerCommand.HostMetrics.class, List.of("use")),
+            Map.entry(ControllerCommand.ServerUse.class, List.of("progress")),
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
             Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
@@ -193,7 +194,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, listener, replyTo]",
                         prefix
-                                + "ControllerCommand$ServerUse[deployment, process, hasReplica, utilization, fullest, running, queued, cpu, lacksConnections]",
+                                + "ControllerCommand$ServerUse[deployment, process, hasReplica, utilization, fullest, running, queued, cpu, lacksConnections, progress]",
                         prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
                         prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",

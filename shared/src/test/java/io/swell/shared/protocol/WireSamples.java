@@ -194,7 +194,17 @@ final class WireSamples {
                         Optional.of(new ControllerCommand.WorkerHealth(2, 1, "read-only")),
                         Optional.of(new ControllerCommand.ListenerState(true, "it holds jobs")),
                         directory.unsafeUpcast()),
-                new ControllerCommand.ServerUse(ECHO, PROCESS, true, 0.8, "its CPU", 1.5, 3, 1.4, true),
+                new ControllerCommand.ServerUse(
+                        ECHO,
+                        PROCESS,
+                        true,
+                        0.8,
+                        "its CPU",
+                        1.5,
+                        3,
+                        1.4,
+                        true,
+                        Optional.of(new ControllerCommand.ServerUse.Progress(40, 2, "its CPU"))),
                 new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16),
                 new BacklogCommand.StandBy(TERM),
                 new DirectoryCommand.TryReplicas(

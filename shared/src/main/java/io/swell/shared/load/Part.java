@@ -1,0 +1,36 @@
+package io.swell.shared.load;
+
+import java.util.Arrays;
+
+/** What can be full in a replica or a node, and what a call can wait for. Messages name a part by its words, so those must not change. */
+public enum Part {
+    CPU("its CPU"),
+    THREADS("the server's threads"),
+    CONNECTIONS("its connection pool"),
+    /** An executor to which requests hand their work, such as that of Spring's {@code @Async}. */
+    EXECUTOR("its task executor"),
+    /** The slots of a replica, or the limit of a server. */
+    LIMIT("max-ongoing-requests"),
+    /** Requests are late although nothing else is full: an event loop blocks, or other processes take the CPU. */
+    QUEUE("the server's queue or a busy machine"),
+    /** A lock, another service, or a part that only a later version knows. */
+    UNKNOWN("something that Swell does not measure");
+
+    private final String words;
+
+    Part(String words) {
+        this.words = words;
+    }
+
+    /** For the status, after "full" or "wait for". */
+    public String words() {
+        return words;
+    }
+
+    public static Part ofWords(String words) {
+        return Arrays.stream(values())
+                .filter(part -> part.words.equals(words))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+}
