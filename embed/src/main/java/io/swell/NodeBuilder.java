@@ -7,7 +7,9 @@ import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.handle.CallInterceptor;
 import io.swell.node.Joining;
+import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
+import io.swell.node.SystemEnd;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
@@ -263,7 +265,7 @@ public final class NodeBuilder {
         startCalled = true;
         if (given.isEmpty()) {
             requireDeployments();
-            return startInOwnSystem(NodeMain.createSystem(Joining.systemName(config), config));
+            return startInOwnSystem(NodeMain.createSystem(Joining.systemName(config), LonePorts.choose(config)));
         }
         ActorSystem<?> system = given.get();
         Swell.requireNotStarted(system);
@@ -277,8 +279,7 @@ public final class NodeBuilder {
             swell.ownSystem();
             return swell;
         } catch (RuntimeException e) {
-            system.terminate();
-            system.getWhenTerminated().toCompletableFuture().join();
+            SystemEnd.terminate(system);
             throw e;
         }
     }

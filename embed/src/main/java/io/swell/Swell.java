@@ -12,6 +12,7 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.Libraries;
 import io.swell.node.ProcessParts;
+import io.swell.node.SystemEnd;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
@@ -45,7 +46,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -385,13 +385,10 @@ public final class Swell implements Extension, AutoCloseable {
      */
     @Override
     public void close() {
-        CompletableFuture<Done> terminated = system.getWhenTerminated().toCompletableFuture();
         if (ownsSystem) {
-            system.terminate();
-            terminated.join();
-        } else if (!terminated.isDone()) {
-            CompletableFuture.anyOf(parts.leave().toCompletableFuture(), terminated)
-                    .join();
+            SystemEnd.terminate(system);
+        } else if (!SystemEnd.hasCome(system)) {
+            SystemEnd.awaitOr(system, parts.leave());
         }
     }
 }

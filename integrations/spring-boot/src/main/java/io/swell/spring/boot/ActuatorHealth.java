@@ -61,7 +61,7 @@ final class ActuatorHealth implements BeanDefinitionRegistryPostProcessor {
         if (!beans.containsBeanDefinition(name)) {
             beans.registerBeanDefinition(name, new RootBeanDefinition(type, () -> {
                 SpringNode node = beans.getBean(SpringNode.class);
-                return indicator(type, () -> report.apply(node));
+                return indicator(type, () -> node.hasNode() ? report.apply(node) : new Report("UP", Map.of()));
             }));
         }
     }

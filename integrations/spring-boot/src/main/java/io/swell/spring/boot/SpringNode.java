@@ -1,10 +1,12 @@
 package io.swell.spring.boot;
 
 import akka.actor.typed.ActorSystem;
+import com.typesafe.config.ConfigObject;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.node.SystemEnd;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
@@ -17,23 +19,29 @@ import io.swell.spring.checks.StartChecks;
 import io.swell.spring.json.ApplicationJson;
 import io.swell.spring.listeners.ApplicationWork;
 import io.swell.spring.listeners.ScaledListeners;
+import io.swell.spring.settings.NodeNeed;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.values.SpringValues;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * The node of an application context. It starts when it is created, so that beans can inject clients; its replicas start and drain
- * with the context's lifecycle.
+ * with the context's lifecycle. Without a {@link NodeNeed}, it starts only if the application asks for it or for a client.
  */
 final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationListener<ContextClosedEvent> {
+
+    private record Started(Swell swell, DeploymentStates states) {}
 
     /**
      * Higher phases stop first. Message listeners and the web server, which may still call, are within 2,048 of the default;
@@ -53,22 +61,26 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
 
     private final boolean hasPools;
-    private final Swell swell;
-    private final DeploymentStates states;
+    private final NodeBuilder node;
+    private final List<String> deploymentNames;
+    private volatile @Nullable Started started;
     private volatile boolean isRunning;
     private volatile boolean hasEnded;
 
     /** @param system the application's own; empty if Swell makes one */
     SpringNode(
-            DefaultListableBeanFactory beans,
+            ConfigurableApplicationContext context,
             NodeSettings settings,
             DeploymentBeans deployments,
             InstanceEvents events,
             Optional<ActorSystem<?>> system) {
-        this.beans = beans;
+        this.beans = (DefaultListableBeanFactory) context.getBeanFactory();
         this.instances = new ReplicaInstances(beans, deployments.all(), events, broken);
         this.listeners = beans.getBean(ScaledListeners.class);
         this.ownWork = beans.getBean(ApplicationWork.class);
+        this.deploymentNames = Stream.concat(
+                        deployments.all().stream().map(DeploymentBean::deployment), listeners.deployments().stream())
+                .toList();
         try {
             SpringSettings own = SpringSettings.of(settings.get());
             this.interceptors = new ApplicationInterceptors(beans, own, deployments.all(), instances::isWaiting);
@@ -80,7 +92,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
                             .filter(bean -> !instances.isMocked(bean))
                             .toList());
             checks.beforeNode(deployments.calledServices());
-            NodeBuilder node = system.map(given -> ProgramSystem.node(given, settings))
+            this.node = system.map(given -> ProgramSystem.node(given, settings))
                     .orElseGet(() -> Swell.node(settings.given()));
             deployments.all().forEach(deployment -> deployment.addTo(node, instances));
             listeners.addTo(node);
@@ -97,46 +109,81 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             beans.getBeanProvider(NodeCustomizer.class)
                     .orderedStream()
                     .forEach(customizer -> customizer.customize(node));
-            this.swell = node.start();
-            this.hasPools = !settings.get().getObject("swell.node-pools").isEmpty();
+            this.hasPools =
+                    settings.get().getValue("swell.node-pools") instanceof ConfigObject pools && !pools.isEmpty();
+            if (system.isPresent()
+                    || !deploymentNames.isEmpty()
+                    || !deployments.calledServices().isEmpty()
+                    || NodeNeed.exists(context, settings.get())) {
+                startNode();
+            }
         } catch (RuntimeException e) {
             instances.contextStarted(false);
             throw new StartRefused(String.valueOf(e.getMessage()), e);
         }
-        this.states = new DeploymentStates(
-                swell,
-                Stream.concat(
-                                deployments.all().stream().map(DeploymentBean::deployment),
-                                listeners.deployments().stream())
-                        .toList());
     }
 
+    private synchronized Started startNode() {
+        Started present = started;
+        if (present == null) {
+            requireNotEnded();
+            Swell swell = node.start();
+            present = new Started(swell, new DeploymentStates(swell, deploymentNames));
+            started = present;
+            if (isRunning) {
+                connect(swell);
+            }
+        }
+        return present;
+    }
+
+    boolean hasNode() {
+        return started != null;
+    }
+
+    /** Starts the node, if there is none yet. */
     Swell swell() {
-        return swell;
+        return startNode().swell();
     }
 
     DeploymentStates states() {
-        return states;
+        return startNode().states();
     }
 
     private Optional<String> whyNotReady() {
-        return isRunning ? broken.whyNotReady(states::isRunning) : Optional.of("the application is starting");
+        Started present = started;
+        return isRunning && present != null
+                ? broken.whyNotReady(present.states()::isRunning)
+                : Optional.of("the application is starting");
     }
 
     @Override
     public void start() {
+        requireNotEnded();
+        if (hasNode()) {
+            connect(swell());
+        }
+        listeners.start(
+                hasNode() ? swell().configuredDeployments() : List.of(),
+                checks.node().outsideTest().isPresent(),
+                hasPools);
+        isRunning = true;
+        instances.contextStarted(true);
+    }
+
+    private void requireNotEnded() {
         if (hasEnded) {
             throw new IllegalStateException(
                     "a node of Swell that has stopped cannot start again; create a new context");
         }
+    }
+
+    /** Needs all singletons of the application. */
+    private void connect(Swell swell) {
         beans.getBeanProvider(MeterRegistry.class).forEach(meters::add);
         beans.getBeanProvider(NodeAvailability.class).ifAvailable(availability -> availability.follow(swell));
         interceptors.findAll();
         checks.afterSingletons(swell, broken);
-        listeners.start(
-                swell.configuredDeployments(), checks.node().outsideTest().isPresent(), hasPools);
-        isRunning = true;
-        instances.contextStarted(true);
     }
 
     /** Comes before the web server stops, which on a node of a pool must go on until callers have another node. */
@@ -147,8 +194,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             return;
         }
         listeners.close();
-        if (!swell.system().getWhenTerminated().toCompletableFuture().isDone()) {
-            swell.beginLeaving().toCompletableFuture().join();
+        if (hasNode() && !SystemEnd.hasCome(swell().system())) {
+            SystemEnd.awaitOr(swell().system(), swell().beginLeaving());
         }
     }
 
@@ -159,7 +206,9 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         instances.contextStarted(false);
         listeners.cancelStart();
         ownWork.startHasEnded();
-        swell.close();
+        if (hasNode()) {
+            swell().close();
+        }
         instances.destroyRest();
         isRunning = false;
     }

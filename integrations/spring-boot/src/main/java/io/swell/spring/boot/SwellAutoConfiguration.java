@@ -13,8 +13,6 @@ import io.swell.spring.settings.NodeSettings;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -24,6 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The beans of the starter. {@link DeploymentBeans} adds a client for each service, and {@link ActuatorHealth} the indicators. */
@@ -74,16 +73,16 @@ public class SwellAutoConfiguration {
 
         @Bean
         SpringNode swellNode(
-                ConfigurableListableBeanFactory beans,
+                ConfigurableApplicationContext context,
                 NodeSettings settings,
                 DeploymentBeans deployments,
                 InstanceEvents events,
                 ObjectProvider<ClassicActorSystemProvider> systems) {
-            return new SpringNode(
-                    (DefaultListableBeanFactory) beans, settings, deployments, events, ProgramSystem.among(systems));
+            return new SpringNode(context, settings, deployments, events, ProgramSystem.among(systems));
         }
 
         @Bean(destroyMethod = "") // the node closes it, earlier
+        @Lazy // asking for it starts the node
         Swell swell(SpringNode node) {
             return node.swell();
         }

@@ -3,6 +3,7 @@ package io.swell.spring.servers;
 import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.server.ServerLoad;
+import io.swell.spring.settings.NodeNeed;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import java.util.HashSet;
@@ -92,7 +93,10 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
             hasStarted = true;
         } else if (event instanceof ContextRefreshedEvent refreshed
                 && beans.equals(refreshed.getApplicationContext().getAutowireCapableBeanFactory())
-                && (web.isPresent() || grpc.isPresent())) {
+                && (web.isPresent() || grpc.isPresent())
+                && NodeNeed.exists(
+                        refreshed.getApplicationContext(),
+                        beans.getBean(NodeSettings.class).get())) {
             begin();
         }
     }

@@ -1,0 +1,89 @@
+package io.swell.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.swell.node.remoting.ClusterPort;
+import io.swell.shared.config.ClusterSettings;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.ManagementSettings;
+import io.swell.shared.config.SwellSettings;
+import java.nio.file.Files;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a program that is a cluster of its own run twice on one machine, by giving up default ports. A port that the user has set is
+ * never changed. A node on a free cluster port uses no state folder, so two copies do not share one.
+ */
+public final class LonePorts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LonePorts.class);
+
+    private static final String CLUSTER_HOST = "akka.remote.artery.canonical.hostname";
+    private static final String CLUSTER_PORT = "akka.remote.artery.canonical.port";
+
+    private LonePorts() {}
+
+    /** The node's configuration, with 0 for each port that it gives up. */
+    public static Config choose(Config config) {
+        SwellSettings settings = SwellSettings.fromConfig(config);
+        if (!isAlone(config, settings)) {
+            return config;
+        }
+        Config chosen = freeIfTaken(config, "swell.management");
+        if (!onlyMeasures(config, settings)) {
+            if (!ClusterPort.isRefused(config.getString(CLUSTER_HOST), config.getInt(CLUSTER_PORT))) {
+                return chosen;
+            }
+            LOG.warn(
+                    "Port {} is taken, so this node takes a free one, forms a cluster of its own and saves no state. To join the"
+                            + " other node, set akka.cluster.seed-nodes and {}.",
+                    config.getInt(CLUSTER_PORT),
+                    CLUSTER_PORT);
+        }
+        return free(freeIfTaken(chosen, "swell.http"), CLUSTER_PORT);
+    }
+
+    /** With a pool of machines, the taken port must stop a second controller: it would remove the nodes of the first. */
+    private static boolean isAlone(Config config, SwellSettings settings) {
+        return Joining.isToJoinItself(config)
+                && ManagementSettings.isLoopback(config.getString(CLUSTER_HOST))
+                && isDefault(config, CLUSTER_PORT)
+                && config.getString("akka.remote.artery.bind.port").isEmpty()
+                && settings.nodePools().stream()
+                        .allMatch(pool -> pool.provider().equals("processes"));
+    }
+
+    /** Such a node has nothing to save. If it finds a state folder, that may hold deployments that were applied. */
+    private static boolean onlyMeasures(Config config, SwellSettings settings) {
+        return settings.nodePools().isEmpty()
+                && !settings.deployments().isEmpty()
+                && settings.deployments().stream().allMatch(DeploymentConfig::isServer)
+                && isDefault(config, "swell.cluster.state-folder")
+                && ClusterSettings.fromConfig(config)
+                        .stateFolder()
+                        .filter(Files::exists)
+                        .isEmpty();
+    }
+
+    private static Config freeIfTaken(Config config, String section) {
+        String port = section + ".port";
+        return config.getBoolean(section + ".enabled")
+                        && isDefault(config, port)
+                        && ClusterPort.isRefused(config.getString(section + ".host"), config.getInt(port))
+                ? free(config, port)
+                : config;
+    }
+
+    private static Config free(Config config, String port) {
+        return config.withValue(port, ConfigValueFactory.fromAnyRef(0, "a free port for a lone node"));
+    }
+
+    private static boolean isDefault(Config config, String key) {
+        if (!config.hasPath(key)) {
+            return true;
+        }
+        String file = config.getValue(key).origin().resource();
+        return "reference.conf".equals(file) || "swell-node.conf".equals(file);
+    }
+}
