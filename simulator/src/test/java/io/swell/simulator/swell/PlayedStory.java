@@ -332,7 +332,9 @@ final class PlayedStory {
                 + autoscaler.of(id).slots().limit() + " "
                 + autoscaler.of(id).slots().reach() + "), "
                 + nodes.stream().mapToInt(node -> node.calls).sum() + " run, " + queue.size() + " queued, " + failed
-                + " failed\n");
+                + " failed, " + nodes.size() + " nodes for "
+                + autoscaler.of(id).need().replicas() + " replicas, "
+                + autoscaler.explain(id, nanos() / 1_000).reason() + "\n");
         after(1, this::measure);
     }
 
