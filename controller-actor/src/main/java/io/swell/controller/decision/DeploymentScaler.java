@@ -421,7 +421,7 @@ public final class DeploymentScaler {
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        if (slots.areGrowing()) {
+        if (slots.areGrowing() && !slots.isCpuFull()) {
             return need.atMost(Math.max(1, slots.replicas()));
         }
         return slots.hasLastingQueue() ? need : need.atMost(Math.max(slots.replicas(), policy.lastingReplicas()));

@@ -192,9 +192,17 @@ public final class DeploymentSlots {
             slots.fitPool(use.poolSlots());
         }
         double drainSeconds = window.seconds() * now.queued() / Math.max(0, before.queued() - now.queued());
-        boolean isCpuShort = use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls();
-        slots.watch(window, now.replicas(), mayTry ? drainSeconds : 0, mayTry && coldShare == 0 && !isCpuShort);
+        slots.watch(window, now.replicas(), mayTry ? drainSeconds : 0, mayTry && coldShare == 0 && !waitForCpu());
         stuckSeconds = slots.present() > earlier ? 0 : stuckSeconds;
+    }
+
+    private boolean waitForCpu() {
+        return use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls();
+    }
+
+    /** Whether more slots would find no CPU. */
+    public boolean isCpuFull() {
+        return waitForCpu() || busyByCpu(use.calls()) >= Math.max(1, replicas);
     }
 
     private boolean canMeasure() {
