@@ -36,6 +36,7 @@ class ArchitectureTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
+                "io.swell.controller.account",
                 "io.swell.controller.autoscaling",
                 "io.swell.controller.crashes",
                 "io.swell.controller.deploy.applied",

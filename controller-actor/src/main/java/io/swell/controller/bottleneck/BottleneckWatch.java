@@ -1,5 +1,7 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

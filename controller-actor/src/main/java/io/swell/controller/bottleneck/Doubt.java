@@ -1,5 +1,8 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
+
 /**
  * Double-checks a suspected bottleneck that no {@link Experiment} has confirmed. Requests that get heavier just as replicas are added
  * look like a bottleneck, and go on looking like one while no replica is added. So from time to time nodes are bought for a third more

@@ -1,5 +1,6 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Window;
 import java.util.Optional;
 
 /**

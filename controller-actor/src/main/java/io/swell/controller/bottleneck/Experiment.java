@@ -1,5 +1,6 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Window;
 import org.jspecify.annotations.Nullable;
 
 /**

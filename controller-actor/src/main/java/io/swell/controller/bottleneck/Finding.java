@@ -1,5 +1,7 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Window;
+
 /**
  * The measurements that show a bottleneck: with more concurrency, each request took longer.
  *

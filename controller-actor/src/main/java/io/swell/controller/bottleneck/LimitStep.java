@@ -1,5 +1,7 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Window;
+
 /**
  * Measures a deployment under one limit on its concurrency. It is the step of every experiment, whether that limits replicas or slots.
  * Windows count once the limit is in effect, and the requests of the time before have ended.

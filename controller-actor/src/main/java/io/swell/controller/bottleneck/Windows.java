@@ -1,5 +1,7 @@
 package io.swell.controller.bottleneck;
 
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

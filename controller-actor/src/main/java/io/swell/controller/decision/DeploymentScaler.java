@@ -1,12 +1,13 @@
 package io.swell.controller.decision;
 
+import io.swell.controller.account.ColdCalls;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.bottleneck.BottleneckWatch;
-import io.swell.controller.bottleneck.Totals;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.load.Totals;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;

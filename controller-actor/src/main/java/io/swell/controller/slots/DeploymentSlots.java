@@ -1,7 +1,7 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.bottleneck.Totals;
-import io.swell.controller.bottleneck.Window;
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

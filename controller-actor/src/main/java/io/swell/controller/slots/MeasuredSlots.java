@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.bottleneck.Window;
+import io.swell.controller.load.Window;
 import io.swell.controller.slots.SlotTrial.Verdict;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.bottleneck.Window;
+import io.swell.controller.load.Window;
 
 /**
  * Estimates how long a call takes while it waits for no other: the lowest mean of recent calls. It rises only slowly and beside free slots, so that contention

@@ -1,8 +1,8 @@
 package io.swell.controller.status;
 
-import io.swell.controller.bottleneck.Window;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
+import io.swell.controller.load.Window;
 import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.DeploymentConfig;

@@ -6,7 +6,7 @@ import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.load.RequestCounts;
-import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.load.Totals;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AutoscalingConfig;

@@ -3,8 +3,8 @@ package io.swell.controller.slots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
-import io.swell.controller.bottleneck.Totals;
-import io.swell.controller.bottleneck.Window;
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;

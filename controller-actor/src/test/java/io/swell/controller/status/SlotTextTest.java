@@ -3,9 +3,9 @@ package io.swell.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.swell.controller.bottleneck.Totals;
-import io.swell.controller.bottleneck.Window;
 import io.swell.controller.decision.WorkerTraits;
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.DeploymentSlots;
 import io.swell.controller.slots.SlotConfig;

@@ -1,4 +1,4 @@
-package io.swell.controller.bottleneck;
+package io.swell.controller.load;
 
 /**
  * The cumulative counters of one deployment at one instant, from which throughput and concurrency are computed. The first five values
@@ -24,7 +24,7 @@ public record Totals(
         int replicas) {
 
     /** Whether so many requests wait that the slots, and not the callers, set how many are worked on. */
-    boolean isSaturated() {
+    public boolean isSaturated() {
         return queued >= Math.max(3, working / 2);
     }
 

@@ -1,6 +1,6 @@
-package io.swell.controller.decision;
+package io.swell.controller.account;
 
-import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.load.Totals;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Estimates how much of a deployment's load is due to replicas that warm up: the time that calls take beyond their usual one, up to
  * the part of those replicas. More replicas would come too late for that load, and be cold themselves. One thread only.
  */
-final class ColdCalls {
+public final class ColdCalls {
 
     /** Calls that stay slow for longer count in full. A bottleneck, for which node after node is added, would otherwise never be seen. */
     private static final long LONGEST_MICROS = 45_000_000;
@@ -25,12 +25,12 @@ final class ColdCalls {
     private long totalMicros;
     private long warmUpMicros;
 
-    void setWarming(int replicas) {
+    public void setWarming(int replicas) {
         warming = replicas;
     }
 
     /** @param usualCallMicros read when a warm-up begins; 0 if it is not known */
-    void watch(Totals now, LongSupplier usualCallMicros) {
+    public void watch(Totals now, LongSupplier usualCallMicros) {
         if (warming == 0) {
             start = null;
             warmUpMicros = Math.min(lastedMicros, LONGEST_MICROS);
@@ -58,22 +58,22 @@ final class ColdCalls {
         return totals.answers() + totals.failures() + totals.working();
     }
 
-    boolean areUnderWay() {
+    public boolean areUnderWay() {
         return start != null && usualMicros > 0 && lastedMicros <= LONGEST_MICROS;
     }
 
     /** What all warm-ups so far have added to the integral of the ongoing requests. */
-    long totalMicros() {
+    public long totalMicros() {
         return totalMicros;
     }
 
     /** What the present warm-up has added, as a share of the time of all calls. */
-    double share() {
+    public double share() {
         return areUnderWay() && workedMicros > 0 ? (double) excessMicros / (double) workedMicros : 0;
     }
 
     /** How long the latest warm-up took; 0 before the first. */
-    double warmUpSeconds() {
+    public double warmUpSeconds() {
         return warmUpMicros / 1e6;
     }
 }

@@ -1,4 +1,4 @@
-package io.swell.controller.bottleneck;
+package io.swell.controller.load;
 
 /**
  * The throughput, concurrency and response time of one deployment during some seconds. Means follow from Little's law, so no request
@@ -60,7 +60,7 @@ public record Window(
         return answers + failures == 0 ? 0 : allSeconds / (double) (answers + failures);
     }
 
-    double ongoing() {
+    public double ongoing() {
         return (waitedSeconds + workedSeconds) / seconds;
     }
 
@@ -70,7 +70,7 @@ public record Window(
     }
 
     /** Whether it is long enough, also compared with its requests: answers lag behind a change by their duration. */
-    boolean has(double leastSeconds, int leastAnswers) {
+    public boolean has(double leastSeconds, int leastAnswers) {
         return answers >= leastAnswers && seconds >= Math.max(leastSeconds, 4 * work());
     }
 
@@ -85,13 +85,13 @@ public record Window(
     }
 
     /** Whether throughput has followed the rise of concurrency since the other window, and not by chance. */
-    boolean gainedOver(Window other) {
+    public boolean gainedOver(Window other) {
         double possible = Math.max(1.1, atOnce() / other.atOnce());
         return rate() >= Math.max(Math.sqrt(possible), 1 + 2.5 * noise(other)) * other.rate();
     }
 
     /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
-    boolean fellBelow(double share, Window other) {
+    public boolean fellBelow(double share, Window other) {
         double expected = other.rate() * seconds;
         double variance = expected * (1 + seconds / other.seconds);
         return answers < Math.min(share * expected, expected - 3 * Math.sqrt(variance));

@@ -1,8 +1,8 @@
-package io.swell.controller.decision;
+package io.swell.controller.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.bottleneck.Totals;
+import io.swell.controller.load.Totals;
 import org.junit.jupiter.api.Test;
 
 /** One of two replicas warms up. A call usually takes 10 ms. */
