@@ -31,7 +31,6 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -177,17 +176,7 @@ public final class Servers {
                 ServerGauge.Reading now = sampler.read(offered);
                 idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
                 if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
-                    ServerUse use = new ServerUse(
-                            deployment,
-                            links.process(),
-                            replica.get() != null,
-                            now.utilization(),
-                            now.fullest().words,
-                            now.running(),
-                            now.queued(),
-                            now.cpu(),
-                            now.lacksConnections(),
-                            Optional.empty());
+                    ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now);
                     links.controller().tell(use);
                     system.eventStream().tell(new EventStream.Publish<>(use)); // for a recording
                 }

@@ -28,7 +28,7 @@ public final class OpenRequests<R> {
      * Requests that wait where no adapter sees it.
      *
      * @param before in the server's queue, so that they have not begun
-     * @param inside for a connection or a CPU
+     * @param inside for a connection, an executor or a CPU
      */
     public record Unseen(int before, int inside) {}
 
@@ -96,7 +96,7 @@ public final class OpenRequests<R> {
         arrivedNanos = nowNanos;
         hasServed = true;
         boolean waits = inside >= limit;
-        if (waits && mostInLine >= 0 && line.size() >= mostInLine) {
+        if (waits && mostInLine >= 0 && requests.size() - limit >= mostInLine) {
             meter.rejected(nowNanos);
             return Admission.REFUSED;
         }
@@ -124,6 +124,25 @@ public final class OpenRequests<R> {
         limit = most;
         mostInLine = mostWaiting;
         return admit(nanoTime.getAsLong());
+    }
+
+    /** Lets a request run although the limit is reached. Returns whether it was waiting. */
+    public synchronized boolean admitBeyondLimit(R request) {
+        boolean wasWaiting = line.remove(request);
+        count(nanoTime.getAsLong());
+        return wasWaiting;
+    }
+
+    /** The requests that arrived before this time, and still wait for their turn. */
+    public synchronized List<R> waitingSince(long nanos) {
+        return line.stream()
+                .takeWhile(request -> requests.getOrDefault(request, nanos) - nanos < 0)
+                .toList();
+    }
+
+    /** Whether requests wait for a thread of the server or for their turn. */
+    public synchronized boolean areHeldBack() {
+        return unseen.before() > 0 || !line.isEmpty();
     }
 
     private List<R> admit(long nowNanos) {

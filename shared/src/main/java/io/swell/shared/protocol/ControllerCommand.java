@@ -13,6 +13,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.load.Part;
+import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -421,6 +422,22 @@ public sealed interface ControllerCommand {
          * @param awaited the words of the {@link Part} that most requests inside the application wait for
          */
         public record Progress(double endedPerSecond, double incurable, String awaited) {}
+
+        public static ServerUse of(
+                DeploymentId deployment, ProcessId process, boolean hasReplica, ServerGauge.Reading now) {
+            return new ServerUse(
+                    deployment,
+                    process,
+                    hasReplica,
+                    now.utilization(),
+                    now.fullest().words(),
+                    now.running(),
+                    now.queued(),
+                    now.cpu(),
+                    now.incurable() > now.queued() / 2,
+                    Optional.of(new Progress(
+                            now.endedPerSecond(), now.incurable(), now.awaited().words())));
+        }
 
         public Part part() {
             return Part.ofWords(fullest);

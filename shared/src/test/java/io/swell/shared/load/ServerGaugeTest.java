@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.shared.load.OpenRequests.Totals;
 import io.swell.shared.load.OpenRequests.Unseen;
 import io.swell.shared.load.ServerGauge.Cpu;
-import io.swell.shared.load.ServerGauge.Part;
+import io.swell.shared.load.ServerGauge.Parts;
 import io.swell.shared.load.ServerGauge.Reading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class ServerGaugeTest {
     }
 
     @Test
-    void theApplicationsOwnWorkFillsNoNode() {
+    void aMomentOfTheApplicationsOwnWorkFillsNoNode() {
         sample(0, new PoolUse(200, 1, 0), new PoolUse(10, 10, 0));
 
         assertThat(read(0.01, new Cpu(2, 2, 0, 0)).utilization()).isCloseTo(0.02, within(0.005));
@@ -64,9 +64,9 @@ class ServerGaugeTest {
     void aPoolThatCannotOpenConnectionsFillsNoNode() {
         sample(200, new PoolUse(200, 200, 400), new PoolUse(10, 0, 200));
 
-        assertThat(read(200, IDLE))
-                .extracting(Reading::utilization, Reading::lacksConnections)
-                .containsExactly(0.0, true);
+        assertThat(gauge.read(new Totals(200, 0, 600, 7, 7, 0), IDLE, 1))
+                .extracting(Reading::utilization, Reading::incurable, Reading::awaited)
+                .containsExactly(0.0, 600.0, Part.CONNECTIONS);
     }
 
     @Test
@@ -76,5 +76,73 @@ class ServerGaugeTest {
         assertThat(gauge.read(new Totals(1, 1, 30, 10, 10, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::fullest)
                 .containsExactly(1.0, Part.QUEUE);
+    }
+
+    @Test
+    void aDatabaseThatIsDownLeavesTheQueueForAnotherOneCurable() {
+        gauge.sample(
+                List.of(new PoolUse(100, 100, 300)),
+                List.of(new PoolUse(5, 0, 10), new PoolUse(20, 20, 70)),
+                100,
+                Integer.MAX_VALUE);
+
+        assertThat(gauge.read(new Totals(100, 20, 380, 40, 40, 0), IDLE, 1))
+                .extracting(Reading::utilization, Reading::fullest, Reading::incurable)
+                .containsExactly(1.0, Part.CONNECTIONS, 40.0);
+    }
+
+    @Test
+    void healthyRequestsBehindThoseOfADeadDatabaseAreNoDemand() {
+        gauge.sample(
+                List.of(new PoolUse(100, 100, 300)),
+                List.of(new PoolUse(5, 0, 98), new PoolUse(20, 2, 0)),
+                100,
+                Integer.MAX_VALUE);
+
+        assertThat(gauge.read(new Totals(100, 2, 398, 40, 40, 0), IDLE, 1))
+                .extracting(Reading::utilization, Reading::incurable)
+                .containsExactly(0.1, 398.0);
+    }
+
+    private double computeWithoutRequests(int seconds, double cpu) {
+        for (int i = 1; i < seconds; i++) {
+            read(0, new Cpu(2, cpu, 0, 0));
+        }
+        return read(0, new Cpu(2, cpu, 0, 0)).utilization();
+    }
+
+    @Test
+    void aCpuThatStaysFullCountsOnAnyThreadAndAlsoOnceTwoNodesShareIt() {
+        assertThat(computeWithoutRequests(5, 8))
+                .as("a start on a large machine")
+                .isZero();
+        assertThat(computeWithoutRequests(60, 0.05)).isZero();
+        assertThat(computeWithoutRequests(30, 1.8)).isCloseTo(1, within(0.01));
+        assertThat(computeWithoutRequests(60, 0.9)).isCloseTo(0.5, within(0.01));
+        assertThat(computeWithoutRequests(15, 0.05)).isZero();
+    }
+
+    @Test
+    void requestsThatWaitForAnExecutorAreQueued() {
+        Parts parts = new Parts(List.of(), List.of(), List.of(new PoolUse(4, 4, 26)), 0);
+
+        assertThat(gauge.sample(parts, 30, Integer.MAX_VALUE)).isEqualTo(new Unseen(0, 26));
+        assertThat(gauge.read(new Totals(30, 4, 26, 8, 0, 0), IDLE, 1))
+                .extracting(Reading::utilization, Reading::fullest, Reading::awaited)
+                .containsExactly(1.0, Part.EXECUTOR, Part.EXECUTOR);
+    }
+
+    private double atOtherPool(int running, int waiting) {
+        gauge.sample(new Parts(List.of(), List.of(), List.of(), waiting), running + waiting, Integer.MAX_VALUE);
+        return gauge.read(new Totals(running + waiting, running, waiting, 10, 0, 0), IDLE, 1)
+                .utilization();
+    }
+
+    @Test
+    void aPoolOfUnknownSizeKeepsTheSizeAtWhichItWasFullUntilMoreRequestsRun() {
+        assertThat(atOtherPool(3, 0)).isLessThan(0.01);
+        assertThat(atOtherPool(5, 20)).isOne();
+        assertThat(atOtherPool(3, 0)).isEqualTo(0.6);
+        assertThat(atOtherPool(9, 0)).isLessThan(0.01);
     }
 }
