@@ -16,7 +16,7 @@ import io.swell.controller.history.HistoryActor.DeploymentsChanged;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
 import io.swell.controller.slots.CallUse;
-import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.Capacity;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
@@ -177,7 +177,7 @@ final class HistoryWriter {
         DeploymentLoad load = last.load;
         ReplicaCounts replicas = fleet.counts(last.deployment);
         DeploymentScaler scaler = autoscaler.of(last.deployment);
-        DeploymentSlots slots = scaler.slots();
+        Capacity slots = scaler.slots();
         Requests requests = counted(load);
         Levels levels = new Levels(
                 load.ongoing(),

@@ -1,9 +1,9 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.PresentNeed;
-import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private @Nullable PresentNeed presentNeed;
 
     /** Null outside of a controller. */
-    private @Nullable DeploymentSlots replicaSlots;
+    private @Nullable LoadAccount account;
 
     /** Whether CPU use or measured slots have changed the load that the sizing knows. */
     private boolean isWeighted;
@@ -67,12 +67,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
     }
 
-    void weighBy(DeploymentSlots known) {
-        replicaSlots = known;
+    void weighBy(LoadAccount known) {
+        account = known;
     }
 
     private int unit(AutoscalingContext context) {
-        return replicaSlots == null ? context.slots() : replicaSlots.config().first();
+        return account == null ? context.slots() : account.config().first();
     }
 
     void nodeStart(double seconds, boolean isWaiting) {
@@ -142,7 +142,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                 context.running(),
                 context.target() > context.running());
         steerHeadroom(real, context.config());
-        Interval interval = replicaSlots == null ? real : WeightedLoad.of(real, replicaSlots);
+        Interval interval = account == null ? real : WeightedLoad.of(real, account);
         isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
         sized = its.observe(interval);
         wanted = Math.max(sized, Math.min(context.config().maxReplicas(), atPresentSlots(real)));
@@ -151,23 +151,22 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     /** The sizing plans for an hour, and so with the slots that a replica can get. But no call must wait for slots that are still untried. */
     private int atPresentSlots(Interval real) {
-        if (replicaSlots == null
-                || !replicaSlots.config().isMeasured()
-                || replicaSlots.server().summary().isPresent()) {
+        if (account == null || !account.config().isMeasured()) {
             return 0;
         }
         presentNeed = presentNeed == null ? new PresentNeed() : presentNeed;
         return presentNeed.observe(
-                real.withAtMost(replicaSlots.present()), replicaSlots.proven(), replicaSlots.reach());
+                real.withAtMost(account.capacity().present()),
+                account.capacity().proven(),
+                account.capacity().reach());
     }
 
     /** Late calls are divided between slots and CPUs by where calls wait. */
     private void steerHeadroom(Interval real, AutoscalingConfig scaling) {
-        if (replicaSlots != null) {
-            double forCpu = replicaSlots.use().waitingForCpu();
+        if (account != null) {
+            double forCpu = account.capacity().use().waitingForCpu();
             double ofCpu = forCpu > 0 ? forCpu / (forCpu + real.waiting()) : 0;
-            replicaSlots
-                    .headroom()
+            account.headroom()
                     .observe(
                             real.seconds(),
                             real.ended(),

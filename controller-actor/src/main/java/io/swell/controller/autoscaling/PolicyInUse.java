@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
-import io.swell.controller.slots.DeploymentSlots;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.input.ShortText;
 import java.io.Serial;
@@ -104,9 +104,9 @@ public final class PolicyInUse {
     }
 
     /** Lets the policy {@code adaptive} count CPU use and measured slots. */
-    public void weighBy(DeploymentSlots slots) {
+    public void weighBy(LoadAccount account) {
         if (policy instanceof AdaptivePolicy adaptive) {
-            adaptive.weighBy(slots);
+            adaptive.weighBy(account);
         }
     }
 

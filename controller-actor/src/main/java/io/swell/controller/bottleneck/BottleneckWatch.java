@@ -29,7 +29,12 @@ public final class BottleneckWatch {
      * @param pauseMicros least time between two changes
      * @param isGrowing whether more replicas are on their way
      */
-    public record Terms(int slots, int leastReplicas, long pauseMicros, boolean isGrowing) {}
+    public record Terms(int slots, int leastReplicas, long pauseMicros, boolean isGrowing) {
+
+        public Terms withSlots(int present) {
+            return new Terms(present, leastReplicas, pauseMicros, isGrowing);
+        }
+    }
 
     private final Windows windows = new Windows();
     private final Suspicion suspicion = new Suspicion();

@@ -9,7 +9,7 @@ import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Reporters;
 import io.swell.controller.slots.CallUse;
-import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BudgetConfig;
@@ -101,7 +101,7 @@ public final class Autoscaler {
 
     private void deploy(DeploymentId deployment, AutoscalingConfig config, SlotConfig size, long nowMicros) {
         Scaled scaled = deployments.deploy(deployment, config, size.first(), nowMicros);
-        scaled.state.resize(size);
+        scaled.state.account().reconfigure(size);
         revision++;
         scaled.metrics = scaled.state.policy().isCustom() ? metrics.of(deployment) : RecordedMetrics.NONE;
         scaled.keeper = scaled.state.remembers() ? new PolicyStates.Keeper(scaled.state) : null;
@@ -202,21 +202,21 @@ public final class Autoscaler {
     public void observeServer(ServerUse use, long nowMicros) {
         Scaled scaled = deployments.find(use.deployment());
         if (scaled != null) {
-            scaled.state.slots().server().take(use, nowMicros);
+            scaled.state.account().take(use, nowMicros);
         }
     }
 
     private void setUse(DeploymentId deployment, CallUse use) {
         Scaled scaled = deployments.find(deployment);
         if (scaled != null) {
-            scaled.state.slots().setUse(use);
+            scaled.state.account().take(use);
             noteSlots(scaled);
         }
     }
 
     private void noteSlots(Scaled scaled) {
-        DeploymentSlots slots = scaled.state.slots();
-        if (slots.config().isMeasured() && scaled.slots != slots.present()) {
+        Capacity slots = scaled.state.slots();
+        if (scaled.state.account().config().isMeasured() && scaled.slots != slots.present()) {
             resized.add(scaled.state.id());
         }
         scaled.slots = slots.present();
@@ -232,14 +232,14 @@ public final class Autoscaler {
     /** How long the deployment's recent calls took at its replicas; 0 if none has ended. */
     public long usualCallMicros(DeploymentId deployment, long nowMicros) {
         Scaled scaled = deployments.find(deployment);
-        return scaled == null ? 0 : scaled.state.usualCallMicros(nowMicros);
+        return scaled == null ? 0 : scaled.state.account().usualCallMicros(nowMicros);
     }
 
     /** Sets how many of the running replicas warm up. It counts from the deployment's next decision on. */
     public void observeWarming(DeploymentId deployment, int replicas) {
         Scaled scaled = deployments.find(deployment);
         if (scaled != null) {
-            scaled.state.cold().setWarming(replicas);
+            scaled.state.account().cold().setWarming(replicas);
         }
     }
 
@@ -299,7 +299,8 @@ public final class Autoscaler {
                 nowMicros,
                 scaled.load.queued(),
                 scaled.load.ongoing(),
-                scaled.load.integralMicros(nowMicros) - scaled.state.cold().totalMicros(),
+                scaled.load.integralMicros(nowMicros)
+                        - scaled.state.account().cold().totalMicros(),
                 scaled.running,
                 lastCoverage,
                 scaled.load,

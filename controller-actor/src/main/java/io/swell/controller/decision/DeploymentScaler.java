@@ -1,6 +1,6 @@
 package io.swell.controller.decision;
 
-import io.swell.controller.account.ColdCalls;
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.bottleneck.BottleneckWatch;
@@ -8,9 +8,9 @@ import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Totals;
-import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.AutoSlots;
+import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.SlotConfig;
-import io.swell.controller.slots.SlotLimit;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.id.DeploymentId;
@@ -34,11 +34,9 @@ public final class DeploymentScaler {
     private final Overrides overrides;
     private final ArrayDeque<Decision> history = new ArrayDeque<>(1);
     private final int historyLength;
-    private final BottleneckWatch bottleneck = new BottleneckWatch();
-    private final ColdCalls cold = new ColdCalls();
+    private final LoadAccount account;
 
     private DecisionRules rules;
-    private DeploymentSlots slots;
     private LookBackWindow window;
     private Memory memory;
     private int target;
@@ -56,7 +54,7 @@ public final class DeploymentScaler {
         this.id = id;
         this.rules = rules;
         this.policy = policy;
-        this.slots = new DeploymentSlots(SlotConfig.fixed(rules.slots()));
+        this.account = new LoadAccount(SlotConfig.fixed(rules.slots()));
         this.historyLength = historyLength;
         this.overrides = new Overrides(rules);
         this.window = LookBackWindow.of(config);
@@ -70,14 +68,13 @@ public final class DeploymentScaler {
      * @param integralMicros as it was <em>before</em> the reports of this instant; then what they correct counts as recent
      */
     void sample(long nowMicros, long integralMicros) {
-        window.sample(nowMicros, integralMicros - cold.totalMicros());
+        window.sample(nowMicros, integralMicros - account.cold().totalMicros());
     }
 
     /** Notes the answers and their times, before a decision. */
     void watchCalls(DeploymentLoad load, int running, long nowMicros) {
         if (load.missingOngoing() > 0) {
-            bottleneck.interrupt();
-            slots.interrupt();
+            account.interrupt();
             return;
         }
         Totals totals = new Totals(
@@ -90,40 +87,17 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
-        cold.watch(totals, () -> usualCallMicros(nowMicros));
-        slots.setColdShare(cold.share());
-        // Slots are tested before replicas, and never both together.
-        boolean isContended = slots.limit() == SlotLimit.CONTENTION;
-        slots.watch(totals, bottleneck.limit() == null);
-        if (slots.isOnTrial() && !(isContended && bottleneck.finding().isPresent())) {
-            bottleneck.standBack();
-        } else if (cold.areUnderWay()) {
-            bottleneck.interrupt();
-        } else {
-            bottleneck.watch(
-                    totals, slots.isOnTrial() || slots.areGrowing() ? null : experimentTerms(running, nowMicros));
-        }
+        account.watch(totals, experimentTerms(running, nowMicros));
     }
 
-    ColdCalls cold() {
-        return cold;
-    }
-
-    /** How long its recent calls took at its replicas; 0 if none has ended. */
-    long usualCallMicros(long nowMicros) {
-        return bottleneck
-                .recent(nowMicros)
-                .map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds())))
-                .orElse(0L);
+    /** What fills its replicas, and why its calls are slow. */
+    public LoadAccount account() {
+        return account;
     }
 
     /** How many calls its replicas can take. */
-    public DeploymentSlots slots() {
-        return slots;
-    }
-
-    void resize(SlotConfig size) {
-        slots = slots.with(size);
+    public Capacity slots() {
+        return account.capacity();
     }
 
     /** Null if replicas may not be taken away to find a bottleneck. */
@@ -133,7 +107,7 @@ public final class DeploymentScaler {
             return null;
         }
         return new BottleneckWatch.Terms(
-                slots.present(),
+                slots().present(),
                 overrides.rulesAt(nowMicros).bounds().lower(),
                 queue.pauseMicros(rules.config()),
                 running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
@@ -141,7 +115,7 @@ public final class DeploymentScaler {
 
     /** Whether more replicas bring more answers. */
     public BottleneckWatch bottleneck() {
-        return bottleneck;
+        return account.bottleneck();
     }
 
     /** Decides. */
@@ -159,7 +133,7 @@ public final class DeploymentScaler {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
         Decider decider = decider(now, seen, load);
         if (seen.coverage().hasReports()) {
-            policy.weighBy(slots);
+            policy.weighBy(account);
             policy.watch(decider.context(load.ongoing()));
         }
         Evaluation decided = decider.decide();
@@ -171,12 +145,11 @@ public final class DeploymentScaler {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Evaluation outcome = overrides.apply(decided, target, bottleneck.limit());
+        Evaluation outcome = overrides.apply(decided, target, bottleneck().limit());
         Decision decision = outcome.decision();
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
-        dueMicros = Math.min(dueMicros, bottleneck.dueMicros(seen.nowMicros()));
-        dueMicros = Math.min(dueMicros, slots.dueMicros(seen.nowMicros()));
+        dueMicros = Math.min(dueMicros, account.dueMicros(seen.nowMicros()));
         if (budget == null) {
             return carryOut(decision);
         }
@@ -186,7 +159,7 @@ public final class DeploymentScaler {
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
-        return new Decider(now.withSlots(slots.proven()), policy, seen, load, memory).within(queue, sinceChange);
+        return new Decider(now.withSlots(slots().proven()), policy, seen, load, memory).within(queue, sinceChange);
     }
 
     /** The limits of its queue or scale target. */
@@ -251,7 +224,10 @@ public final class DeploymentScaler {
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
         return overrides
-                .apply(decider(now, seen, window.read(seen)).decide(), target, bottleneck.limit())
+                .apply(
+                        decider(now, seen, window.read(seen)).decide(),
+                        target,
+                        bottleneck().limit())
                 .decision();
     }
 
@@ -392,19 +368,20 @@ public final class DeploymentScaler {
 
     /** Passes a saved state to its policy, and returns whether it can continue from it; if not, it starts without one. */
     public boolean restore(byte[] state, long nowMicros) {
-        byte[] ofPolicy = slots.restoreFrom(state);
+        byte[] ofPolicy = AutoSlots.restore(slots(), state);
         boolean hasOnlySlots = ofPolicy.length == 0 && state.length > 0;
         return hasOnlySlots || policy.restore(ofPolicy, rules.config(), rules.slots(), nowMicros);
     }
 
     /** Whether it learns something that the next controller continues from. */
     boolean remembers() {
-        return policy.remembers() || slots.config().isMeasured();
+        return policy.remembers() || account.config().isMeasured();
     }
 
     /** For {@link #restore}; empty if there is nothing to save. */
     Optional<byte[]> state(long nowMicros) {
-        return (policy.remembers() ? policy.state(nowMicros) : Optional.of(new byte[0])).map(slots::saveWith);
+        return (policy.remembers() ? policy.state(nowMicros) : Optional.of(new byte[0]))
+                .map(state -> AutoSlots.save(slots(), state));
     }
 
     long lookBackMicros() {
@@ -422,10 +399,10 @@ public final class DeploymentScaler {
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        if (slots.areGrowing() && !slots.isCpuFull()) {
-            return need.atMost(Math.max(1, slots.replicas()));
+        if (account.areSlotsGrowing() && !account.isCpuFull()) {
+            return need.atMost(Math.max(1, account.replicas()));
         }
-        return slots.hasLastingQueue() ? need : need.atMost(Math.max(slots.replicas(), policy.lastingReplicas()));
+        return account.hasLastingQueue() ? need : need.atMost(Math.max(account.replicas(), policy.lastingReplicas()));
     }
 
     /**
@@ -435,7 +412,7 @@ public final class DeploymentScaler {
      * @param isWaiting whether replicas wait for one now
      */
     public void nodeStart(double seconds, boolean isWaiting) {
-        policy.nodeStart(seconds == 0 ? 0 : seconds + cold.warmUpSeconds(), isWaiting);
+        policy.nodeStart(seconds == 0 ? 0 : seconds + account.cold().warmUpSeconds(), isWaiting);
     }
 
     /** Replicas that its policy wanted last, before delays, bounds and budgets. */

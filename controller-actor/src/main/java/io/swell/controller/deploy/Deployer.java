@@ -67,9 +67,6 @@ public final class Deployer {
                 autoscaler.adopt(config.id(), saved.target());
                 autoscaler.order(config.id(), saved.order(), nowMicros);
             });
-            if (config.isServer()) {
-                autoscaler.of(config.id()).slots().server().expectReports();
-            }
             if (!config.hosted()) {
                 autoscaler.limit(config.id(), QueueLimits.NO_TARGET);
             }

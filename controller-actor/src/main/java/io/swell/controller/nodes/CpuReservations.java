@@ -222,7 +222,7 @@ final class CpuReservations {
         if (!shares(config) || (replicas > 1 && use.crowding.harms())) {
             return Reservation.FULL;
         }
-        double headroom = autoscaler.of(config.id()).slots().headroom().factor();
+        double headroom = autoscaler.of(config.id()).account().headroom().factor();
         // Replicas that may never find room must not relieve those that run.
         int sharing = Math.max(1, Math.min(replicas, fleet.observedTarget(config.id()) + 1));
         double reserved =

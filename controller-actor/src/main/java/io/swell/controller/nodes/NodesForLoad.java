@@ -78,7 +78,7 @@ final class NodesForLoad {
                 .after(seconds, sample, patience(scaling).toMillis() / 1e3);
         double busy = Math.min(
                 scaling.maxReplicas(),
-                Math.ceil(autoscaler.of(config.id()).slots().busyReplicas(offered) - NO_LOAD));
+                Math.ceil(autoscaler.of(config.id()).account().replicasFor(offered) - NO_LOAD));
         return Math.max(autoscaler.of(config.id()).need().least(), (int) busy);
     }
 

@@ -70,10 +70,11 @@ public final class CallProfile {
     }
 
     /**
-     * The slots for so many processors. With r = (CPU time + wait) / CPU time, r calls fill one. The square leaves computing code at one
+     * The slots for so many reserved processors, or for one without any. With r = (CPU time + wait) / CPU time, r calls fill one. The square leaves computing code at one
      * slot, so that its calls wait where that is measured, and lets waiting code ride out a slow dependency.
      */
-    int slotsFor(double processors) {
+    public int slotsFor(double reserved) {
+        double processors = reserved > 0 ? reserved : 1;
         double ratio = 1 + (blocked() + HAND_OVER_SECONDS * ended) / Math.max(cpu, 1e-9);
         return (int) Math.max(1, Math.ceil(processors * (ratio * ratio - ROUNDED_DOWN)));
     }

@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * How full the nodes of a server are, by their own reports. They replace slots: Swell does not limit a server's requests, and a node is
  * as full as the fullest of its threads, CPUs and connections. One thread only.
  */
-public final class ServerNodes {
+public final class ServerNodes implements Capacity {
 
     /** Idle nodes report every 5 s. */
     private static final long EXPIRY_MICROS = 12_000_000;
@@ -57,7 +58,7 @@ public final class ServerNodes {
      *
      * @param busy nodes that the load fills
      * @param capacity running requests that fill a node; 0 until a request has run
-     * @param fullest the part that is fullest on the fullest node, in words
+     * @param fullest the part that is fullest on the fullest node
      * @param curable share of the queue that more nodes would shorten
      * @param overloaded a node that has had a queue for a while, beside {@code idle} nodes
      */
@@ -65,24 +66,24 @@ public final class ServerNodes {
             double busy,
             double capacity,
             double cpu,
-            String fullest,
+            Part fullest,
             double curable,
             Optional<ProcessId> overloaded,
             int idle) {}
 
     private final Map<ProcessId, Node> nodes = new HashMap<>();
-    private Optional<Summary> summary = Optional.empty();
+    private final MeasuredCalls calls;
+
+    /** Nodes count as idle until they report. A new controller may get their load first, and must not take it for full slots. */
+    private Summary summary = new Summary(0, 0, 0, Part.UNKNOWN, 1, Optional.empty(), 0);
+
     private boolean hasNews;
     private long latestMicros;
     private double capacity;
     private int slots = 1;
 
-    /**
-     * Nodes will report, and count as idle until they have. A new controller may get their load first, and would take hundreds of
-     * waiting requests for full slots. A simulation has no reports, and plays a server like any deployment.
-     */
-    public void expectReports() {
-        summary = Optional.of(new Summary(0, 0, 0, "", 1, Optional.empty(), 0));
+    ServerNodes(MeasuredCalls calls) {
+        this.calls = calls;
     }
 
     public void take(ServerUse use, long nowMicros) {
@@ -91,14 +92,14 @@ public final class ServerNodes {
         hasNews = true;
     }
 
-    /** Empty for any other deployment. */
-    public Optional<Summary> summary() {
+    public Summary summary() {
         if (hasNews) {
             hasNews = false;
             nodes.values().removeIf(node -> latestMicros - node.reportedMicros > EXPIRY_MICROS);
             summary = nodes.values().stream()
                     .max(Comparator.comparingDouble(node -> node.utilization))
-                    .map(fullest -> sum(fullest, latestMicros));
+                    .map(fullest -> sum(fullest, latestMicros))
+                    .orElse(summary);
         }
         return summary;
     }
@@ -117,7 +118,7 @@ public final class ServerNodes {
             running += node.running;
             cpu += node.latest.cpu();
             queued += node.latest.queued();
-            curable += node.latest.lacksConnections() ? 0 : node.latest.queued();
+            curable += node.latest.curableQueue();
             idle += node.idleSinceMicros <= now - UNEVEN_MICROS ? 1 : 0;
         }
         if (meanBusy > 0.001) {
@@ -131,14 +132,34 @@ public final class ServerNodes {
                 busy,
                 capacity,
                 cpu,
-                fullest.latest.fullest(),
+                fullest.latest.part(),
                 isUneven ? 0 : queued == 0 ? 1 : curable / queued,
                 isUneven ? Optional.of(fullest.latest.process()) : Optional.empty(),
                 idle);
     }
 
     /** The capacity as a whole number. */
-    int slots() {
+    @Override
+    public int present() {
+        summary();
         return slots;
+    }
+
+    /** Requests that only wait for something else fill nothing. */
+    @Override
+    public Fullness fullness(double running, int replicas) {
+        Summary all = summary();
+        // When a burst begins, the capacity may still be that of a few cold requests.
+        double each = Math.max(all.capacity(), running / Math.max(1, replicas));
+        return new Fullness(
+                (1 - calls.coldShare()) * all.busy(),
+                all.fullest(),
+                each > 0 ? each : MeasuredSlots.FIRST,
+                all.curable());
+    }
+
+    @Override
+    public CallUse use() {
+        return new CallUse(summary().cpu(), 0, 0, 0, 0);
     }
 }

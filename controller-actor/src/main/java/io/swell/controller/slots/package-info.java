@@ -1,4 +1,4 @@
-/** Internal. Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.slots.MeasuredSlots}. */
+/** Internal. Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.slots.Capacity}. */
 @NullMarked
 package io.swell.controller.slots;
 

@@ -109,11 +109,10 @@ final class DeploymentStatuses {
 
     private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
         DeploymentScaler scaler = autoscaler.of(config.id());
-        Optional<ServerNodes.Summary> server = scaler.slots().server().summary();
-        if (server.isPresent()) {
-            return ServerText.of(server.get(), scaler.slots().present());
+        if (scaler.slots() instanceof ServerNodes server) {
+            return ServerText.of(server.summary(), server.present());
         }
-        SlotText text = new SlotText(config, scaler.slots(), scaler.queue().worker());
+        SlotText text = new SlotText(config, scaler.account(), scaler.queue().worker());
         boolean isBehindHandler =
                 Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return new ClusterStatus.ReplicaSizing(

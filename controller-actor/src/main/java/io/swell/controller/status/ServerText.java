@@ -10,7 +10,8 @@ final class ServerText {
 
     static ReplicaSizing of(ServerNodes.Summary nodes, int slots) {
         String reason = "the load is " + Math.round(100 * nodes.busy()) + " % of one node, which is full at about "
-                + BottleneckText.number(nodes.capacity()) + " running requests, limited by " + nodes.fullest();
+                + BottleneckText.number(nodes.capacity()) + " running requests, limited by "
+                + nodes.fullest().words();
         return new ReplicaSizing(slots, nodes.cpu(), nodes.capacity() == 0 ? "" : reason, advice(nodes));
     }
 

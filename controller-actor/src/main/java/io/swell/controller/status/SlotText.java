@@ -1,10 +1,12 @@
 package io.swell.controller.status;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.load.Window;
+import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallProfile;
-import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.slots.Capacity;
 import io.swell.shared.config.DeploymentConfig;
 
 /** Explains a replica's slots to operators, and says where a fixed number costs much. */
@@ -22,17 +24,19 @@ final class SlotText {
     private static final double LEAST_SECONDS = 15;
 
     private final DeploymentConfig config;
-    private final DeploymentSlots slots;
+    private final LoadAccount account;
+    private final Capacity slots;
     private final CallProfile calls;
     private final WorkerTraits worker;
     private final String unit;
 
-    SlotText(DeploymentConfig config, DeploymentSlots slots, WorkerTraits worker) {
+    SlotText(DeploymentConfig config, LoadAccount account, WorkerTraits worker) {
         this.worker = worker;
         this.unit = worker.jobOr("call");
         this.config = config;
-        this.slots = slots;
-        this.calls = slots.profile();
+        this.account = account;
+        this.slots = account.capacity();
+        this.calls = account.calls().profile();
     }
 
     /** Such as "a call computes for 2 ms and waits for 100 ms, so a replica takes 200"; empty until that is measured. */
@@ -40,7 +44,8 @@ final class SlotText {
         if (!calls.hasTimes()) {
             return "";
         }
-        String takes = "a replica takes " + (slots.present() < slots.most() ? "up to " : "") + slots.most();
+        int limit = slots instanceof AutoSlots auto ? auto.most() : slots.present();
+        String takes = "a replica takes " + (slots.present() < limit ? "up to " : "") + limit;
         String most =
                 switch (slots.limit()) {
                     case FIXED ->
@@ -52,7 +57,7 @@ final class SlotText {
                     case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
                     case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
                 };
-        return slots.present() == slots.most()
+        return slots.present() == limit
                 ? most
                 : most + "; it has " + slots.present() + (slots.present() == 1 ? " slot now" : " slots now");
     }
@@ -69,7 +74,7 @@ final class SlotText {
                 || recent.seconds() < LEAST_SECONDS) {
             return "";
         }
-        int fitting = Math.min(USUAL_BOUND, slots.fitting());
+        int fitting = Math.min(USUAL_BOUND, calls.slotsFor(account.config().cpu()));
         boolean isTooFew = fitting >= (long) FAR_OFF * slots.present();
         int partitions = partitions();
         int useful = Math.min(fitting, partitions);
@@ -105,7 +110,11 @@ final class SlotText {
         double usable = Math.min((double) slots.present() * Math.max(1, running), partitions());
         return recent.atOnce() / usable > 0.8
                 && recent.waitedSeconds() > recent.workedSeconds()
-                && slots.busyByCpu(recent.atOnce()) < running / 2.0;
+                && busyByCpu(recent) < running / 2.0;
+    }
+
+    private double busyByCpu(Window recent) {
+        return account.calls().busyByCpu(recent.atOnce(), account.config().cpu());
     }
 
     private int partitions() {
@@ -114,7 +123,7 @@ final class SlotText {
 
     private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu) {
         double full = recent.atOnce() / slots.present() / Math.max(1, running);
-        double byCpu = slots.busyByCpu(recent.atOnce());
+        double byCpu = busyByCpu(recent);
         double unserved = Math.max(1, (double) recent.arrivals() / Math.max(1, recent.answers()));
         int enough = (int) Math.max(
                 config.autoscaling().minReplicas(),
@@ -130,7 +139,7 @@ final class SlotText {
     }
 
     private int nodes(int replicas, double nodeCpu) {
-        return nodeCpu == 0 ? 0 : (int) Math.ceil(replicas * slots.config().cpu() / nodeCpu - 1e-9);
+        return nodeCpu == 0 ? 0 : (int) Math.ceil(replicas * account.config().cpu() / nodeCpu - 1e-9);
     }
 
     private String ofTooMany(Window recent, int fitting, int running) {

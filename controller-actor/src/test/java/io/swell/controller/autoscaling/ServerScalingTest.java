@@ -2,9 +2,10 @@ package io.swell.controller.autoscaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
-import io.swell.controller.slots.DeploymentSlots;
+import io.swell.controller.load.Totals;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.id.DeploymentId;
@@ -27,9 +28,9 @@ class ServerScalingTest {
         }
     }
 
-    private final DeploymentSlots slots = new DeploymentSlots(new SlotConfig(200, true, 0));
+    private final LoadAccount account = new LoadAccount(new SlotConfig(200, SlotConfig.Kind.SERVER, 0));
     private final AdaptiveSizing sizing =
-            new AdaptiveSizing(0.5, 0.01, slots.config().first(), 20, 1);
+            new AdaptiveSizing(0.5, 0.01, account.config().first(), 20, 1);
     private long second;
     private int replicas = 1;
 
@@ -40,25 +41,25 @@ class ServerScalingTest {
             List<Node> nodes = nodesOfReplicas.apply(replicas);
             for (int number = 0; number < nodes.size(); number++) {
                 Node node = nodes.get(number);
-                slots.server()
-                        .take(
-                                new ServerUse(
-                                        new DeploymentId("shop"),
-                                        ProcessId.of("node-" + number, 1),
-                                        node.hasReplica(),
-                                        node.utilization(),
-                                        "its connection pool",
-                                        node.running(),
-                                        node.queued(),
-                                        0,
-                                        node.lacksConnections(),
-                                        Optional.empty()),
-                                second * 1_000_000);
+                account.take(
+                        new ServerUse(
+                                new DeploymentId("shop"),
+                                ProcessId.of("node-" + number, 1),
+                                node.hasReplica(),
+                                node.utilization(),
+                                "its connection pool",
+                                node.running(),
+                                node.queued(),
+                                0,
+                                node.lacksConnections(),
+                                Optional.empty()),
+                        second * 1_000_000);
             }
             double running = nodes.stream().mapToDouble(Node::running).sum();
             double queued = nodes.stream().mapToDouble(Node::queued).sum();
+            account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, replicas), null);
             Interval real = new Interval(1, queued, running, 5 * running, 5 * running, 0, queued, replicas, false);
-            replicas = sizing.observe(WeightedLoad.of(real, slots));
+            replicas = sizing.observe(WeightedLoad.of(real, account));
             most = Math.max(most, replicas);
         }
         return most;
@@ -75,7 +76,7 @@ class ServerScalingTest {
     }
 
     private ServerNodes.Summary summary() {
-        return slots.server().summary().orElseThrow();
+        return ((ServerNodes) account.capacity()).summary();
     }
 
     @Test
@@ -84,7 +85,7 @@ class ServerScalingTest {
 
         play(300, callers(40));
         assertThat(replicas).isBetween(5, 8);
-        assertThat(slots.present()).isEqualTo(10);
+        assertThat(account.capacity().present()).isEqualTo(10);
 
         play(2 * 3_600, callers(2));
         assertThat(replicas).isOne();
@@ -99,10 +100,10 @@ class ServerScalingTest {
 
     @Test
     void loadThatArrivesBeforeTheNodesReportsBuysNoNode() {
-        slots.server().expectReports();
+
         Interval longPolls = new Interval(1, 0, 2_000, 100, 100, 0, 0, 1, false);
 
-        assertThat(sizing.observe(WeightedLoad.of(longPolls, slots))).isOne();
+        assertThat(sizing.observe(WeightedLoad.of(longPolls, account))).isOne();
     }
 
     @Test

@@ -100,8 +100,8 @@ class BacklogPolicyTest {
     @Test
     void countsOnlyTheMeasuredSlotsThatHaveServed() {
         PlayedQueue queue = new PlayedQueue(60, 1);
-        queue.scaler.resize(new SlotConfig(200, true, 1));
-        queue.scaler.slots().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), true);
+        queue.scaler.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 1));
+        queue.scaler.account().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), null);
         queue.slots = queue.scaler.slots().present();
 
         assertThat(queue.play(1, 3_000).play(30, 0).peak)

@@ -3,11 +3,11 @@ package io.swell.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.load.Totals;
 import io.swell.controller.load.Window;
 import io.swell.controller.slots.CallUse;
-import io.swell.controller.slots.DeploymentSlots;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
@@ -33,16 +33,16 @@ class SlotTextTest {
                                 .withFallback(ConfigFactory.defaultReference()))
                 .deployments()
                 .get(0);
-        DeploymentSlots slots = new DeploymentSlots(SlotConfig.of(config));
+        LoadAccount account = new LoadAccount(SlotConfig.of(config));
         double calls = (cpu + cpuWait + wait) / 10.0;
         Totals start = new Totals(0, 0, 0, 0, 0, 0, queued, (int) calls, 1);
         Totals end = new Totals(
                 20_000_000, 2_000, 2_000, 0, queued * 20_000_000L, (long) (calls * 20e6), queued, (int) calls, 1);
-        slots.setUse(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, hostSlots));
-        slots.watch(start, true);
-        slots.watch(end, true);
+        account.take(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, hostSlots));
+        account.watch(start, null);
+        account.watch(end, null);
         recent = Window.between(start, end, false);
-        return new SlotText(config, slots, worker);
+        return new SlotText(config, account, worker);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.swell.controller.slots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.load.Totals;
 import io.swell.controller.load.Window;
@@ -16,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One replica, and 500 callers in a loop whose calls compute for 1 ms and take 200 ms. */
-class DeploymentSlotsTest {
+class AutoSlotsTest {
 
-    private static final SlotConfig AUTO = new SlotConfig(200, true, 1);
+    private static final SlotConfig AUTO = new SlotConfig(200, SlotConfig.Kind.AUTO, 1);
 
-    private DeploymentSlots slots = new DeploymentSlots(AUTO);
+    private LoadAccount account = new LoadAccount(AUTO);
     private Totals totals = new Totals(0, 500, 0, 0, 0, 0, 495, 5, 1);
     private int connections = Integer.MAX_VALUE;
     private int callers = 500;
@@ -31,11 +32,15 @@ class DeploymentSlotsTest {
     private double heapPerCall;
     private boolean hostsMeasure = true;
 
+    private Capacity slots() {
+        return account.capacity();
+    }
+
     /** Returns the slots of each second. */
     private List<Integer> run(int seconds) {
         List<Integer> each = new ArrayList<>();
         for (int i = 0; i < seconds; i++) {
-            int calls = slots.present();
+            int calls = slots().present();
             int ended = 5 * Math.min(calls, connections);
             int answers = (int) Math.round((1 - failingShare) * Math.min(ended, 5.0 * quota));
             totals = new Totals(
@@ -49,9 +54,9 @@ class DeploymentSlotsTest {
                     calls,
                     1);
             double heap = heapOfOthers + calls * heapPerCall;
-            slots.setUse(hostsMeasure ? new CallUse(ended / 1e3, calls, cpuWaitShare * calls, heap, 0) : CallUse.NONE);
-            slots.watch(totals, true);
-            each.add(slots.present());
+            account.take(hostsMeasure ? new CallUse(ended / 1e3, calls, cpuWaitShare * calls, heap, 0) : CallUse.NONE);
+            account.watch(totals, null);
+            each.add(slots().present());
         }
         return each;
     }
@@ -61,9 +66,11 @@ class DeploymentSlotsTest {
         heapPerCall = 0.01;
 
         assertThat(run(100)).allMatch(each -> each <= 70);
-        assertThat(slots.present()).isBetween(60, 70);
-        assertThat(slots.limit()).isEqualTo(SlotLimit.HEAP);
-        assertThat(slots.areGrowing()).as("the queue is left to more nodes").isFalse();
+        assertThat(slots().present()).isBetween(60, 70);
+        assertThat(slots().limit()).isEqualTo(SlotLimit.HEAP);
+        assertThat(account.areSlotsGrowing())
+                .as("the queue is left to more nodes")
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -112,8 +119,8 @@ class DeploymentSlotsTest {
         quota = 30;
 
         assertThat(run(600).subList(10, 600)).filteredOn(each -> each > 30).hasSizeLessThan(20);
-        assertThat(slots.limit()).isEqualTo(SlotLimit.FAILURES);
-        assertThat(slots.reach()).as("so replicas are added").isBetween(20, 30);
+        assertThat(slots().limit()).isEqualTo(SlotLimit.FAILURES);
+        assertThat(slots().reach()).as("so replicas are added").isBetween(20, 30);
     }
 
     @ParameterizedTest
@@ -130,30 +137,31 @@ class DeploymentSlotsTest {
             int replicas, int calls, double waiting, int limit) {
         DeploymentId id = new DeploymentId("orders");
         HostUse.Share share = new HostUse.Share(id, replicas, 0.01, false, 0, calls, 0, 5, waiting);
-        slots.setUse(Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
+        account.take(Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
                 .get(id)));
-        slots.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), true);
-        slots.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), true);
+        account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), null);
+        account.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), null);
 
-        assertThat(slots.most()).isEqualTo(limit);
+        assertThat(((AutoSlots) slots()).most()).isEqualTo(limit);
     }
 
     @Test
     void aPoolThatIsOverloadedWhenAutoIsAppliedSetsTheLimitOnceTheWaitsHaveLasted() {
-        slots = new DeploymentSlots(new SlotConfig(50, false, 1)).with(AUTO);
+        account = new LoadAccount(SlotConfig.fixed(50));
+        account.reconfigure(AUTO);
         DeploymentId id = new DeploymentId("orders");
         List<Integer> limits = new ArrayList<>();
         long workedMicros = 0;
         for (int second = 0; second < 30; second++) {
-            int calls = Math.min(30, slots.present());
+            int calls = Math.min(30, slots().present());
             HostUse.Share share = new HostUse.Share(id, 1, 0.01, false, 0, calls, 0, 50, Math.max(0, calls - 10));
-            slots.setUse(
+            account.take(
                     Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
                             .get(id)));
             workedMicros += calls * 1_000_000L;
-            slots.watch(
-                    new Totals(second * 1_000_000L, 20L * second, 20L * second, 0, 0, workedMicros, 0, calls, 1), true);
-            limits.add(slots.most());
+            account.watch(
+                    new Totals(second * 1_000_000L, 20L * second, 20L * second, 0, 0, workedMicros, 0, calls, 1), null);
+            limits.add(((AutoSlots) slots()).most());
         }
 
         assertThat(limits.get(10))
@@ -185,25 +193,26 @@ class DeploymentSlotsTest {
         cpuWaitShare = share;
         run(10);
 
-        assertThat(slots.limit()).isEqualTo(limit);
+        assertThat(slots().limit()).isEqualTo(limit);
     }
 
     @Test
     void slotsOnTrialAreNoCapacity() {
         run(2);
 
-        assertThat(slots.isOnTrial()).isTrue();
-        assertThat(List.of(slots.present(), slots.proven())).containsExactly(20, 5);
+        assertThat(slots().isOnTrial()).isTrue();
+        assertThat(List.of(slots().present(), slots().proven())).containsExactly(20, 5);
     }
 
     @Test
     void theNextControllerKnowsTheCeilingAndGetsThePolicysState() {
         connections = 16;
         run(60);
-        int learned = slots.reach();
-        DeploymentSlots next = new DeploymentSlots(AUTO);
+        int learned = slots().reach();
+        Capacity next = new LoadAccount(AUTO).capacity();
 
-        assertThat(next.restoreFrom(slots.saveWith(new byte[] {1, 2}))).containsExactly(1, 2);
+        assertThat(AutoSlots.restore(next, AutoSlots.save(slots(), new byte[] {1, 2})))
+                .containsExactly(1, 2);
         assertThat(next.present()).isEqualTo(learned).isBetween(16, 24);
         assertThat(next.limit()).isEqualTo(SlotLimit.CONTENTION);
     }
@@ -212,26 +221,27 @@ class DeploymentSlotsTest {
     void aCeilingHoldsThroughADayOfFullSlotsAndEndsWithTheContention() {
         connections = 16;
         run(86_400);
-        assertThat(slots.reach()).isBetween(16, 24);
+        assertThat(slots().reach()).isBetween(16, 24);
 
         connections = Integer.MAX_VALUE;
         run(3_700);
-        assertThat(slots.present()).isEqualTo(200);
+        assertThat(slots().present()).isEqualTo(200);
     }
 
     @Test
     void theStateOfAnEarlierVersionIsAllThePolicys() {
         byte[] saved = new AdaptiveSizing(0.5, 0.01, 5, 10, 1).save();
 
-        assertThat(slots.restoreFrom(saved)).isEqualTo(saved);
-        assertThat(new DeploymentSlots(SlotConfig.fixed(5)).saveWith(saved)).isEqualTo(saved);
+        assertThat(AutoSlots.restore(slots(), saved)).isEqualTo(saved);
+        assertThat(AutoSlots.save(new LoadAccount(SlotConfig.fixed(5)).capacity(), saved))
+                .isEqualTo(saved);
     }
 
     @Test
     void slotsThatWereNotSavedYetAreTakenFromTheHosts() {
-        slots.setUse(new CallUse(0.1, 60, 0, 0, 80));
+        account.take(new CallUse(0.1, 60, 0, 0, 80));
 
-        assertThat(slots.present()).isEqualTo(80);
+        assertThat(slots().present()).isEqualTo(80);
     }
 
     @Test
@@ -239,30 +249,32 @@ class DeploymentSlotsTest {
         hostsMeasure = false;
         run(10);
 
-        assertThat(List.of(slots.present(), slots.reach())).containsOnly(5);
-        assertThat(slots.areGrowing()).isFalse();
+        assertThat(List.of(slots().present(), slots().reach())).containsOnly(5);
+        assertThat(account.areSlotsGrowing()).isFalse();
     }
 
     @Test
     void aWrittenNumberStaysExact() {
-        slots = new DeploymentSlots(new SlotConfig(7, false, 1));
+        account = new LoadAccount(new SlotConfig(7, SlotConfig.Kind.FIXED, 1));
         run(60);
 
-        assertThat(List.of(slots.present(), slots.reach())).containsOnly(7);
-        assertThat(slots.areGrowing()).isFalse();
+        assertThat(List.of(slots().present(), slots().reach())).containsOnly(7);
+        assertThat(account.areSlotsGrowing()).isFalse();
     }
 
     @Test
     void cpuUseWithoutCallsIsNoLoad() {
-        slots.setUse(new CallUse(1.8, 0, 0, 0, 0));
+        account.take(new CallUse(1.8, 0, 0, 0, 0));
 
-        assertThat(slots.busyReplicas(0)).isZero();
-        assertThat(slots.busyReplicas(2)).isEqualTo(2);
+        assertThat(account.replicasFor(0)).isZero();
+        assertThat(account.replicasFor(2)).isEqualTo(2);
     }
 
     @Test
     void aChangeToAutoBeginsWithTheWrittenNumber() {
-        assertThat(new DeploymentSlots(new SlotConfig(64, false, 1)).with(AUTO).present())
-                .isEqualTo(64);
+        account = new LoadAccount(SlotConfig.fixed(64));
+        account.reconfigure(AUTO);
+
+        assertThat(slots().present()).isEqualTo(64);
     }
 }
