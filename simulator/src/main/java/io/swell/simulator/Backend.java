@@ -1,5 +1,7 @@
 package io.swell.simulator;
 
+import io.swell.shared.load.PoolUse;
+import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 
 /**
@@ -37,6 +39,11 @@ public record Backend(int capacity, double untilSeconds, Scope scope) {
         return new Backend(capacity, Double.POSITIVE_INFINITY);
     }
 
+    /** Whether each JVM of a server has its own, and sees the requests that wait for it. */
+    public boolean isLocal() {
+        return scope != Scope.CLUSTER;
+    }
+
     /** Its state in a new run. */
     public Places places() {
         return new Places();
@@ -47,18 +54,36 @@ public record Backend(int capacity, double untilSeconds, Scope scope) {
 
         private final PriorityQueue<Double> freeAt = new PriorityQueue<>();
 
+        /** When the waiting requests get their places, in order. */
+        private final ArrayDeque<Double> promisedAt = new ArrayDeque<>();
+
         private Places() {}
+
+        PoolUse use(double now) {
+            advance(now);
+            return new PoolUse(capacity, freeAt.size(), promisedAt.size());
+        }
+
+        private void advance(double now) {
+            while (!freeAt.isEmpty() && freeAt.element() <= now) {
+                freeAt.remove();
+            }
+            while (!promisedAt.isEmpty() && promisedAt.element() <= now) {
+                promisedAt.remove();
+            }
+        }
 
         /** Returns when a request ends. Calls come in order of time. */
         public double serve(double now, double seconds) {
             if (now >= untilSeconds) {
                 return now + seconds;
             }
-            while (!freeAt.isEmpty() && freeAt.element() <= now) {
-                freeAt.remove();
-            }
+            advance(now);
             double begins = freeAt.size() < capacity ? now : Math.min(freeAt.remove(), untilSeconds);
             freeAt.add(begins + seconds);
+            if (begins > now) {
+                promisedAt.add(begins);
+            }
             return begins + seconds;
         }
     }

@@ -1,8 +1,14 @@
 package io.swell.simulator;
 
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.slots.SlotConfig;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.config.SwellSettings;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The conditions, such as cold start and slots, under which a simulation compares autoscalers.
@@ -33,9 +39,10 @@ public record Conditions(
         Backend backend,
         double cpu,
         Duration warmUp,
-        Heap heap) {
+        Heap heap,
+        Callers callers) {
 
-    /** The slots of a pod whose requests have CPU times: the default of Tomcat and Jetty. */
+    /** The slots of a server without a limit, and of a pod whose requests have CPU times: the default of Tomcat and Jetty. */
     public static final int POD_THREADS = 200;
 
     private static final double WARM_FROM = 60;
@@ -72,12 +79,40 @@ public record Conditions(
                 Backend.UNLIMITED,
                 1,
                 Duration.ZERO,
-                Heap.UNKNOWN);
+                Heap.UNKNOWN,
+                Callers.PATIENT);
     }
 
     /** Every start takes the same time, and there is one handle. */
     public Conditions(int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
         this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, MeasuredStarts.NONE, 1);
+    }
+
+    /** As the deployment is configured, with warm replicas for the beginning of the load. */
+    public static Conditions of(
+            DeploymentConfig config, SwellSettings settings, Trace trace, Duration coldStart, Duration slo) {
+        AutoscalingConfig bounds = config.autoscaling();
+        return new Conditions(slots(config, trace), coldStart, slo, bounds.minReplicas(), bounds.maxReplicas(), 0)
+                .withCpu(cpuOf(config, settings.nodePools()))
+                .withCallers(Callers.of(config, settings, trace, slo))
+                .warmFor(trace);
+    }
+
+    /** Whether each replica is a node behind a load balancer. */
+    public boolean isServer() {
+        return callers.balancer().isPresent();
+    }
+
+    /** The concurrent requests that fill a replica. A server's node is as full as the fullest of its threads, CPUs and connections. */
+    public int capacity(Trace trace) {
+        return isServer()
+                ? filling(trace, cpu, backend.isLocal() ? Math.min(slots, backend.capacity()) : slots)
+                : slots;
+    }
+
+    /** With the {@linkplain #warmReplicas(Trace, int) warm replicas} that suit the load. */
+    public Conditions warmFor(Trace trace) {
+        return withWarmReplicas(trace.size() == 0 ? 0 : warmReplicas(trace, capacity(trace)));
     }
 
     private static void require(boolean holds, String rule, Object value) {
@@ -121,7 +156,8 @@ public record Conditions(
                 backend,
                 cpu,
                 warmUp,
-                heap);
+                heap,
+                callers);
     }
 
     public Conditions withBackend(Backend shared) {
@@ -137,7 +173,8 @@ public record Conditions(
                 shared,
                 cpu,
                 warmUp,
-                heap);
+                heap,
+                callers);
     }
 
     public Conditions withSlots(int each) {
@@ -153,12 +190,27 @@ public record Conditions(
                 backend,
                 cpu,
                 warmUp,
-                heap);
+                heap,
+                callers);
     }
 
     /** With the processors that the deployment's replicas reserve, or with one if they reserve none. */
     public Conditions withCpuOf(DeploymentConfig config) {
         return withCpu(cpuOf(config));
+    }
+
+    /** A server that declares no processors has those of its node. */
+    private static double cpuOf(DeploymentConfig config, List<NodePoolConfig> pools) {
+        if (!config.isServer() || SlotConfig.of(config).cpu() > 0) {
+            return cpuOf(config);
+        }
+        return pools.stream()
+                .map(NodePoolConfig::resources)
+                .filter(offered -> offered.amounts().containsKey(ResourceAmounts.SERVER))
+                .mapToDouble(Packing::cpu)
+                .filter(offered -> offered > 0)
+                .findFirst()
+                .orElse(1);
     }
 
     private static double cpuOf(DeploymentConfig config) {
@@ -168,9 +220,12 @@ public record Conditions(
 
     /**
      * The slots of a deployment for what cannot measure them, such as a fixed fleet. For {@code auto}, they are the requests that fill
-     * a replica's processors, and without CPU times the default.
+     * a replica's processors, and without CPU times the default. A server has its threads, unless it has a limit.
      */
     public static int slots(DeploymentConfig config, Trace trace) {
+        if (config.isServer() && config.measuresSlots()) {
+            return POD_THREADS;
+        }
         return config.measuresSlots() && trace.hasCpu()
                 ? filling(trace, cpuOf(config), config.maxOngoingRequests())
                 : SlotConfig.of(config).first();
@@ -195,7 +250,8 @@ public record Conditions(
                 backend,
                 cpu,
                 time,
-                heap);
+                heap,
+                callers);
     }
 
     public Conditions withHeap(Heap its) {
@@ -211,7 +267,8 @@ public record Conditions(
                 backend,
                 cpu,
                 warmUp,
-                its);
+                its,
+                callers);
     }
 
     public Conditions withHandles(int count) {
@@ -227,7 +284,8 @@ public record Conditions(
                 backend,
                 cpu,
                 warmUp,
-                heap);
+                heap,
+                callers);
     }
 
     public Conditions withCpu(double processors) {
@@ -243,7 +301,42 @@ public record Conditions(
                 backend,
                 processors,
                 warmUp,
-                heap);
+                heap,
+                callers);
+    }
+
+    public Conditions withCallers(Callers others) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                warmUp,
+                heap,
+                others);
+    }
+
+    public Conditions withStarts(MeasuredStarts starts) {
+        return new Conditions(
+                slots,
+                coldStart,
+                slo,
+                minReplicas,
+                maxReplicas,
+                warmReplicas,
+                starts,
+                handles,
+                backend,
+                cpu,
+                warmUp,
+                heap,
+                callers);
     }
 
     public double warmUpSeconds() {
@@ -257,7 +350,19 @@ public record Conditions(
 
     public Conditions withBounds(int fewest, int most) {
         return new Conditions(
-                slots, coldStart, slo, fewest, most, warmReplicas, measuredStarts, handles, backend, cpu, warmUp, heap);
+                slots,
+                coldStart,
+                slo,
+                fewest,
+                most,
+                warmReplicas,
+                measuredStarts,
+                handles,
+                backend,
+                cpu,
+                warmUp,
+                heap,
+                callers);
     }
 
     /** The number of replicas between the bounds that is nearest. */

@@ -99,6 +99,10 @@ public final class Cores extends Agenda.Event {
         return pool.resources().amounts().getOrDefault("cpu", (double) Integer.MAX_VALUE);
     }
 
+    double count() {
+        return count;
+    }
+
     public Tenant newTenant() {
         return new Tenant();
     }

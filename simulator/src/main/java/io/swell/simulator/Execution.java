@@ -39,6 +39,9 @@ final class Execution {
         /** Of those, for a CPU. */
         double waitedForCpu;
 
+        /** Of those, for a connection of a server's node. */
+        double waitedForConnection;
+
         private final Site site;
 
         /** Still to be computed, in seconds. */
@@ -60,8 +63,11 @@ final class Execution {
             double service = trace.service(request);
             site.cores().count(1, now);
             if (!trace.hasCpu()) {
+                waitsAfter = (1 + cold) * service;
                 lost = cold * service;
-                agenda.set(this, site.backend().serve(now, (1 + cold) * service));
+                agenda.set(
+                        this,
+                        isServer ? now + waitAtBackend(now) : site.backend().serve(now, waitsAfter));
                 return;
             }
             double warm = trace.cpu(request);
@@ -111,7 +117,9 @@ final class Execution {
 
         private double waitAtBackend(double now) {
             double seconds = site.backend().serve(now, waitsAfter) - now;
-            lost += seconds - waitsAfter < INSTANT ? 0 : seconds - waitsAfter;
+            double waited = seconds - waitsAfter < INSTANT ? 0 : seconds - waitsAfter;
+            lost += waited;
+            waitedForConnection = backend.isLocal() ? waited : 0;
             return seconds;
         }
 
@@ -123,6 +131,7 @@ final class Execution {
 
     private final Trace trace;
     private final Backend backend;
+    private final boolean isServer;
     private final double warmUpSeconds;
     private final Agenda agenda;
     private final Consumer<Call> ended;
@@ -140,6 +149,7 @@ final class Execution {
     Execution(Trace trace, Conditions conditions, Agenda agenda, Consumer<Call> ended) {
         this.trace = trace;
         this.backend = conditions.backend();
+        this.isServer = conditions.isServer();
         this.warmUpSeconds = conditions.warmUpSeconds();
         this.agenda = agenda;
         this.ended = ended;
@@ -157,6 +167,11 @@ final class Execution {
         }
         sites.set(replica, new Site(cores, places.computeIfAbsent(owner, first -> backend.places()), warmAt));
         allWarmAt = Math.max(allWarmAt, warmAt);
+    }
+
+    /** Null unless the replica has a backend in its own JVM. */
+    Backend.@Nullable Places localBackend(int replica) {
+        return backend.isLocal() ? site(replica).backend() : null;
     }
 
     private Site site(int replica) {

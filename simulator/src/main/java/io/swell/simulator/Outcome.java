@@ -8,6 +8,7 @@ import java.util.List;
  * @param policy name of the contender
  * @param requests number of requests
  * @param violationRate share of requests that waited longer than the SLO, 0 to 1
+ * @param timedOut requests that failed, since they got no slot in time; they count as late too
  * @param waitP50 median wait before a slot, seconds
  * @param waitP99 wait that 99 % of requests did not exceed, seconds
  * @param waitMax longest wait, seconds
@@ -21,6 +22,7 @@ public record Outcome(
         String policy,
         int requests,
         double violationRate,
+        int timedOut,
         double waitP50,
         double waitP99,
         double waitMax,
@@ -40,12 +42,14 @@ public record Outcome(
         return violationRate <= VIOLATION_BUDGET;
     }
 
-    static Outcome of(String policy, double slo, WaitQuantiles waits, int requests, ReplicaLedger ledger) {
+    static Outcome of(
+            String policy, double slo, WaitQuantiles waits, int requests, int timedOut, ReplicaLedger ledger) {
         List<TargetChange> events = ledger.events();
         return new Outcome(
                 policy,
                 requests,
                 waits.shareAbove(slo),
+                timedOut,
                 waits.quantile(0.5),
                 waits.quantile(0.99),
                 waits.longest(),

@@ -24,6 +24,8 @@ final class Router {
     /** The running requests of each caller, replica after replica. */
     private int[] ofCaller = new int[0];
 
+    private int lastInTurn = NONE;
+
     Router(Routing routing, int callers, ReplicaSlots running, Execution execution) {
         this.routing = routing;
         this.callers = routing == Routing.TWO_CHOICES ? callers : 1;
@@ -34,12 +36,7 @@ final class Router {
     /** Begins a request at one of the replicas, of which one at least has a free slot. */
     void send(int request, int slots, double now) {
         int caller = callers == 1 ? 0 : random.nextInt(callers);
-        int replica =
-                switch (running.size() == 1 ? Routing.LEAST_BUSY : routing) {
-                    case LEAST_BUSY -> running.leastBusy();
-                    case RANDOM -> draw(request, slots, 0, NONE, now);
-                    case TWO_CHOICES -> betterOfTwo(request, slots, caller, now);
-                };
+        int replica = choose(request, slots, caller, now);
         if (ofCaller.length < (replica + 1) * callers) {
             ofCaller = Arrays.copyOf(ofCaller, 2 * (replica + 1) * callers);
         }
@@ -48,6 +45,35 @@ final class Router {
         execution.begin(request, replica, caller, now);
     }
 
+    /** Counts a request at one of a server's nodes, however full that is, and returns the node's number. */
+    int balance(int request, double now) {
+        int replica = choose(request, Integer.MAX_VALUE, 0, now);
+        running.occupy(replica);
+        return replica;
+    }
+
+    private int choose(int request, int slots, int caller, double now) {
+        return switch (running.size() == 1 ? Routing.LEAST_BUSY : routing) {
+            case LEAST_BUSY -> running.leastBusy();
+            case IN_TURN -> nextInTurn();
+            case RANDOM -> draw(request, slots, 0, NONE, now);
+            case TWO_CHOICES -> betterOfTwo(request, slots, caller, now);
+        };
+    }
+
+    private int nextInTurn() {
+        int oldest = Integer.MAX_VALUE;
+        int next = Integer.MAX_VALUE;
+        for (int i = 0; i < running.size(); i++) {
+            int replica = running.replica(i);
+            oldest = Math.min(oldest, replica);
+            next = replica > lastInTurn ? Math.min(next, replica) : next;
+        }
+        lastInTurn = next == Integer.MAX_VALUE ? oldest : next;
+        return lastInTurn;
+    }
+
+    /** For a request that it has {@linkplain #send sent}. */
     void ended(Execution.Call call) {
         ofCaller[call.replica * callers + call.caller]--;
         running.release(call.replica);

@@ -1,10 +1,13 @@
 package io.swell.simulator;
 
-/** How a request chooses among the replicas that have a free slot. */
+/** How a request chooses among the replicas that have a free slot, or among all nodes of a server. */
 public enum Routing {
 
     /** The one with the fewest busy slots, or the oldest of them, as behind a single proxy. */
     LEAST_BUSY,
+
+    /** One node of a server after the other: round robin. */
+    IN_TURN,
 
     /** Any, as behind a Service of Kubernetes. */
     RANDOM,

@@ -1,10 +1,16 @@
 package io.swell.simulator;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
 /**
  * The replicas of one deployment and the requests they work on. A replica starts for some time after it was requested, then
  * runs; a removed one drains until its last request has ended. A request uses one slot of the replica that its
  * {@link Routing} chooses, for its whole service time, and while it waits for a CPU or a {@link Backend}.
- * Requests without a free slot wait in one queue.
+ * Requests without a free slot wait in one queue, or those of a server at their {@link ServingNode}, until their timeout.
  *
  * <p>A {@link Scaler} may read all of it. Means are differences of the integrals, divided by time.
  */
@@ -30,6 +36,24 @@ public final class SimulatedPool {
     /** Of a request that has not started, when it arrived. */
     private final double[] waits;
 
+    private final boolean isServer;
+
+    /** By the number of the replica, until it has drained. */
+    private final Map<Integer, ServingNode> nodes = new LinkedHashMap<>();
+
+    private final double timeout;
+
+    /** Due no later than the next timeout. It is not moved when requests get their slots, which most do. */
+    private final Agenda.Event expiry = new Agenda.Event(Integer.MAX_VALUE - 2) {
+        @Override
+        void happen(double at) {
+            advance(at);
+            expire();
+        }
+    };
+
+    private boolean awaitsExpiry;
+    private Function<ServingNode, ServingNode.Filter> filters = node -> node.filter;
     private Scaler scaler = new FixedSize();
     private Runnable afterEnd = () -> {};
     private int slots;
@@ -37,7 +61,12 @@ public final class SimulatedPool {
     private int target;
     private int draining;
     private int arrived;
+
+    /** The first request that is still in the common queue. */
+    private int head;
+
     private int started;
+    private int timedOut;
     private int busy;
     private int changes;
     private int late;
@@ -55,13 +84,15 @@ public final class SimulatedPool {
         this.measuredStarts = conditions.measuredStarts();
         this.cpuPerReplica = conditions.cpu();
         this.witness = witness;
+        this.isServer = conditions.isServer();
+        this.timeout = conditions.callers().timeoutSeconds();
         this.waits = new double[trace.size()];
         this.execution = new Execution(trace, conditions, agenda, this::ended);
-        this.router = new Router(routing, conditions.handles(), running, execution);
+        this.router =
+                new Router(conditions.callers().balancer().orElse(routing), conditions.handles(), running, execution);
         this.target = conditions.warmReplicas();
         for (int i = 0; i < target; i++) {
-            execution.place(nextReplica, reserved, 0);
-            running.add(nextReplica++);
+            place(nextReplica++, coresOfNewReplica(), 0);
         }
         noteProvisioned();
     }
@@ -84,7 +115,7 @@ public final class SimulatedPool {
         return running.replica(index);
     }
 
-    /** Running requests of the replica. */
+    /** Running requests of the replica, and those that wait at a server's node. */
     public int busy(int replica) {
         return running.busy(replica);
     }
@@ -94,10 +125,18 @@ public final class SimulatedPool {
         return slots;
     }
 
-    /** Gives each replica so many slots from now on. */
+    /** Gives each replica so many slots from now on. A server keeps its threads, whatever scales it. */
     public void setSlots(int each) {
-        slots = each;
-        assign();
+        if (!isServer) {
+            slots = each;
+            assign();
+        }
+    }
+
+    /** Gives each node of a server a filter, now and when it is added. */
+    public void filterWith(Function<ServingNode, ServingNode.Filter> factory) {
+        filters = factory;
+        nodes.values().forEach(node -> node.filter = factory.apply(node));
     }
 
     /** Whether its requests have CPU times. */
@@ -122,7 +161,7 @@ public final class SimulatedPool {
 
     /** Requests that wait. */
     public int queued() {
-        return arrived - started;
+        return arrived - started - timedOut;
     }
 
     /** Busy slots, including those of draining replicas. */
@@ -156,7 +195,7 @@ public final class SimulatedPool {
     }
 
     boolean isDone() {
-        return started == waits.length && busy == 0 && now >= trace.horizon();
+        return unstarted() == 0 && busy == 0 && now >= trace.horizon();
     }
 
     double nextHorizon() {
@@ -182,7 +221,15 @@ public final class SimulatedPool {
     private void ended(Execution.Call call) {
         advance(agenda.now());
         int replica = call.replica;
-        router.ended(call);
+        ServingNode node = isServer ? nodes.get(replica) : null;
+        if (node == null) {
+            router.ended(call);
+        } else {
+            running.release(replica);
+            node.running--;
+            node.filter.end(
+                    call.request, waits[call.request] + call.waitedForCpu + call.waitedForConnection, false, now);
+        }
         busy--;
         if (call.waitedForCpu > 0) {
             scaler.waitedForCpu(now, waits[call.request], call.waitedForCpu);
@@ -190,22 +237,67 @@ public final class SimulatedPool {
         waits[call.request] += call.lost;
         late += waits[call.request] > sloSeconds ? 1 : 0;
         scaler.ended(now);
+        if (node != null) {
+            admit(node);
+        }
         if (running.isRunning(replica)) {
             assign();
         } else if (running.busy(replica) == 0) {
             draining--;
+            nodes.remove(replica);
             noteProvisioned();
         }
         afterEnd.run();
     }
 
+    /** Fails the requests that have waited for their whole timeout. A node with a queue has running requests, so none drains by this. */
+    private void expire() {
+        while (head < arrived && waits[head] + timeout <= now) {
+            timeOut(head++);
+        }
+        double oldest = head < arrived ? waits[head] : Agenda.NEVER;
+        for (ServingNode node : nodes.values()) {
+            while (!node.queue.isEmpty() && waits[node.queue.element()] + timeout <= now) {
+                int request = node.queue.remove();
+                running.release(node.replica());
+                node.filter.begin(request, now);
+                node.filter.end(request, timeout, true, now);
+                timeOut(request);
+            }
+            oldest = node.queue.isEmpty() ? oldest : Math.min(oldest, waits[node.queue.element()]);
+        }
+        awaitsExpiry = queued() > 0;
+        agenda.set(expiry, oldest + timeout);
+        afterEnd.run();
+    }
+
+    private void timeOut(int request) {
+        waits[request] = timeout;
+        timedOut++;
+        late++;
+        scaler.timedOut(now);
+    }
+
     void ready() {
-        run(starting.pollOldest(), reserved, 0);
+        run(starting.pollOldest(), coresOfNewReplica(), 0);
+    }
+
+    private Cores.Tenant coresOfNewReplica() {
+        return isServer ? new Cores(cpuPerReplica, agenda).newTenant() : reserved;
+    }
+
+    private void place(int replica, Cores.Tenant cores, double warmAt) {
+        execution.place(replica, cores, warmAt);
+        running.add(replica);
+        if (isServer) {
+            ServingNode node = new ServingNode(replica, slots, cores, execution.localBackend(replica));
+            node.filter = filters.apply(node);
+            nodes.put(replica, node);
+        }
     }
 
     private void run(int replica, Cores.Tenant node, double warmAt) {
-        execution.place(replica, node, warmAt);
-        running.add(replica);
+        place(replica, node, warmAt);
         reserved.node().resize(processors(), now);
         changes++;
         scaler.runningChanged(now);
@@ -228,8 +320,13 @@ public final class SimulatedPool {
 
     private void stopAssigning(int replica) {
         running.remove(replica);
+        if (isServer) {
+            requireNonNull(nodes.get(replica)).isDraining = true;
+        }
         if (running.busy(replica) > 0) {
             draining++;
+        } else {
+            nodes.remove(replica);
         }
     }
 
@@ -239,6 +336,10 @@ public final class SimulatedPool {
         assign();
         if (queued() > 0) {
             scaler.mustWait(now);
+            if (!awaitsExpiry) {
+                awaitsExpiry = true;
+                agenda.set(expiry, now + timeout);
+            }
         }
     }
 
@@ -276,15 +377,36 @@ public final class SimulatedPool {
         scaler.runningChanged(now);
     }
 
-    /** Assigns waiting requests to free slots. */
+    /** Assigns the requests of the common queue to free slots, or to a server's nodes. */
     private void assign() {
-        while (started < arrived && running.size() > 0 && running.busy(running.leastBusy()) < slots) {
-            int request = started++;
-            busy++;
-            waits[request] = now - waits[request];
-            scaler.started(now, waits[request]);
-            router.send(request, slots, now);
+        while (head < arrived && running.size() > 0 && (isServer || running.busy(running.leastBusy()) < slots)) {
+            int request = head++;
+            if (isServer) {
+                ServingNode node = requireNonNull(nodes.get(router.balance(request, now)));
+                node.queue.add(request);
+                admit(node);
+            } else {
+                start(request);
+                router.send(request, slots, now);
+            }
         }
+    }
+
+    private void admit(ServingNode node) {
+        if (node.running < slots && !node.queue.isEmpty()) {
+            int request = node.queue.remove();
+            start(request);
+            node.running++;
+            node.filter.begin(request, now);
+            execution.begin(request, node.replica(), 0, now);
+        }
+    }
+
+    private void start(int request) {
+        started++;
+        busy++;
+        waits[request] = now - waits[request];
+        scaler.started(now, waits[request]);
     }
 
     private void noteProvisioned() {
@@ -295,20 +417,25 @@ public final class SimulatedPool {
         witness.provisioned(now, provisioned);
     }
 
+    /** Whether it has requests, and none of them has got a slot. */
+    public boolean isUnserved() {
+        return arrived > 0 && started == 0;
+    }
+
     /** Requests that have ended, and were late. */
     public int late() {
         return late;
     }
 
-    /** Requests that have not got a slot, including those that have not arrived. */
+    /** Requests that wait for a slot, and those that have not arrived. */
     public int unstarted() {
-        return waits.length - started;
+        return waits.length - started - timedOut;
     }
 
     /** Ends the run and returns its result. */
     Outcome outcome(String policy) {
         ledger.close(now);
         witness.ended(now, waits);
-        return Outcome.of(policy, sloSeconds, new WaitQuantiles(waits), waits.length, ledger);
+        return Outcome.of(policy, sloSeconds, new WaitQuantiles(waits), waits.length, timedOut, ledger);
     }
 }

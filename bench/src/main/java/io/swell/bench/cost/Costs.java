@@ -175,7 +175,16 @@ public final class Costs implements Bench {
                     ? Trace.idle()
                     : calls.build().lasting(rates.seconds()).computing(code.computes());
             played.add(new ClusterSimulation.Load(
-                    config, trace, conditions(config, trace).withHandles(callers)));
+                    config,
+                    trace,
+                    Conditions.of(
+                                    config,
+                                    settings,
+                                    trace,
+                                    REPLICA_START,
+                                    config.autoscaling().sloWait().orElseThrow())
+                            .withWarmUp(WARM_UP)
+                            .withHandles(callers)));
         }
         return played;
     }
@@ -221,18 +230,6 @@ public final class Costs implements Bench {
                                 .map(name -> "swell.deployments." + name + ".autoscaling {}\n")
                                 .collect(Collectors.joining());
         return SwellSettings.fromConfig(ConfigFactory.parseString(text).withFallback(ConfigFactory.defaultReference()));
-    }
-
-    private static Conditions conditions(DeploymentConfig config, Trace trace) {
-        int slots = Conditions.slots(config, trace);
-        return new Conditions(
-                        slots,
-                        REPLICA_START,
-                        config.autoscaling().sloWait().orElseThrow(),
-                        config.autoscaling().minReplicas(),
-                        config.autoscaling().maxReplicas(),
-                        trace.size() == 0 ? 0 : Conditions.warmReplicas(trace, slots))
-                .withWarmUp(WARM_UP);
     }
 
     private static BenchReport report(List<Row> rows, List<Fleet> fleets) {

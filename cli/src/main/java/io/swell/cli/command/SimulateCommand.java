@@ -6,6 +6,7 @@ import io.swell.cli.simulate.CpuTimes;
 import io.swell.cli.simulate.Play;
 import io.swell.cli.simulate.page.Page;
 import io.swell.cli.simulate.report.ClusterReport;
+import io.swell.cli.simulate.report.Footnotes;
 import io.swell.cli.simulate.report.OutcomeJson;
 import io.swell.cli.simulate.report.OutcomeTable;
 import io.swell.cli.simulate.report.Report;
@@ -16,9 +17,13 @@ import io.swell.cli.text.ProgressBar;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.DurationText;
 import io.swell.simulator.Backend;
+import io.swell.simulator.Callers;
+import io.swell.simulator.Conditions;
 import io.swell.simulator.Contender;
 import io.swell.simulator.Heap;
+import io.swell.simulator.Routing;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.peers.Baseline;
@@ -37,8 +42,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,6 +73,8 @@ final class SimulateCommand extends Subcommand {
     private static final String KEY = "[a-z0-9-]+(\\.[a-z0-9-]+)*";
     private static final int MOST_REPLICAS = 1_000_000;
     private static final int MOST_CALLERS = 1_000;
+    private static final Map<String, Routing> BALANCERS =
+            Map.of("round-robin", Routing.IN_TURN, "least-busy", Routing.LEAST_BUSY);
 
     /** Times before this one are seconds since the start of a trace. */
     private static final Instant FIRST_DATE = Instant.parse("1971-01-01T00:00:00Z");
@@ -156,6 +165,19 @@ final class SimulateCommand extends Subcommand {
     private @Nullable String bottleneck;
 
     @Option(
+            names = "--balancer",
+            paramLabel = "NAME",
+            description = "How a server's load balancer chooses a node: round-robin (default) or least-busy.")
+    private @Nullable String balancer;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description =
+                    "A request fails if it has no slot after this time; none for never (default: swell.handle.request-timeout).")
+    private @Nullable String timeout;
+
+    @Option(
             names = "--slo",
             paramLabel = "TIME",
             description =
@@ -240,6 +262,12 @@ final class SimulateCommand extends Subcommand {
         int calling = callers == null
                 ? ClusterSimulation.USUAL_CALLERS
                 : flags.wholeNumber("--callers", callers, 1, MOST_CALLERS);
+        Optional<Routing> routing = routing(flags);
+        OptionalDouble timeoutSeconds = timeoutSeconds(flags);
+        UnaryOperator<Conditions> given = configured -> configured
+                .withBackend(backend)
+                .withHeap(held)
+                .withCallers(callers(configured, routing, timeoutSeconds));
         CostComparison.Choice compared = comparedFleets(flags);
         List<Contender> others = baselines.stream()
                 .filter(name -> joining.isEmpty())
@@ -259,28 +287,29 @@ final class SimulateCommand extends Subcommand {
             ClusterPlay cluster =
                     new ClusterPlay(config, values, joining.get(), streams().err()::println);
             cluster.deployments().forEach(CheckedFiles::requirePolicy);
+            requireServerForBalancer(cluster.deployments());
             CostComparison costs;
             List<Load> loads;
             try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
                 cluster.read(sources, law, named, random, progress);
                 cluster.add(cpu);
-                loads = cluster.loads(cold, patience, warm).stream()
-                        .map(load -> behind(backend, load).withWarmUp(warming))
-                        .map(load -> new Load(
-                                load.deployment(),
-                                load.trace(),
-                                load.conditions().withHeap(held).withHandles(calling)))
-                        .toList();
+                loads = cluster.loads(cold, patience, warm, configured -> given.apply(configured)
+                        .withWarmUp(warming)
+                        .withHandles(calling));
+                loads.forEach(SimulateCommand::requireCpuAtBottleneck);
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }
             show(new ClusterReport(costs));
-            CpuTimes.assumptions(loads.stream().map(Load::trace).toList())
-                    .forEach(streams().out()::println);
+            Footnotes.of(costs.outcome().deployments(), loads).forEach(streams().out()::println);
             return ExitCode.OK;
         }
         DeploymentId chosen =
                 CheckedFiles.choose(config, deployment, streams().err()).id();
         Contenders contenders = new Contenders(config, chosen, values, patience, random.nextDouble());
+        requireServerForBalancer(List.of(contenders.deployment()));
+        if (backend.scope() == Backend.Scope.NODE && !contenders.deployment().isServer()) {
+            throw BadInput.of("--bottleneck", "needs --node-start", bottleneck);
+        }
         Play.Extras extras = new Play.Extras(bound, sweep, html != null);
         List<Contender> all = contenders.all(policies, others, extras);
         Play play;
@@ -291,20 +320,15 @@ final class SimulateCommand extends Subcommand {
             cpu.requireAmong(List.of(chosen));
             LoadedTrace trace = cpu.addTo(chosen, read(new TraceOptions(chosen, law, named), random.split()));
             noteSchedule(contenders.deployment(), trace.trace());
-            play = new Play(
-                    extras,
-                    trace,
-                    contenders
-                            .conditions(trace, cold, warm)
-                            .withBackend(backend)
-                            .withHeap(held),
-                    all,
-                    progress);
+            play = new Play(extras, trace, contenders.conditions(trace, cold, warm, given), all, progress);
             report = play.report(traces, number);
         }
         OutcomeTable.lines(report).forEach(streams().out()::println);
         streams().out().println();
-        CpuTimes.assumptions(List.of(report.trace().trace())).forEach(streams().out()::println);
+        Footnotes.of(
+                        report.outcomes(),
+                        List.of(new Load(contenders.deployment(), report.trace().trace(), report.conditions())))
+                .forEach(streams().out()::println);
         if (json != null) {
             OutcomeJson.write(json, report);
         }
@@ -336,22 +360,60 @@ final class SimulateCommand extends Subcommand {
         Backend.Scope scope = text.endsWith("/node")
                 ? Backend.Scope.NODE
                 : text.endsWith("/replica") ? Backend.Scope.REPLICA : Backend.Scope.CLUSTER;
-        flags.require(
-                scope != Backend.Scope.NODE || nodeStart != null, "--bottleneck", "needs --node-start", bottleneck);
+
         return new Backend(
                 flags.wholeNumber("--bottleneck", text.replaceFirst("/(node|replica)$", ""), 1, Integer.MAX_VALUE),
                 Double.POSITIVE_INFINITY,
                 scope);
     }
 
-    /** The other fleets are simulated with a bottleneck only if requests have CPU times. */
-    private static Load behind(Backend backend, Load load) {
-        if (!backend.equals(Backend.UNLIMITED)
+    private Optional<Routing> routing(Flags flags) {
+        Optional<Routing> named = Optional.ofNullable(balancer).map(BALANCERS::get);
+        flags.require(
+                balancer == null || named.isPresent(),
+                "--balancer",
+                "must be round-robin or least-busy",
+                String.valueOf(balancer));
+        return named;
+    }
+
+    private void requireServerForBalancer(List<DeploymentConfig> simulated) {
+        if (balancer != null && simulated.stream().noneMatch(DeploymentConfig::isServer)) {
+            throw BadInput.of("--balancer", "needs a deployment with server = true", balancer);
+        }
+    }
+
+    private OptionalDouble timeoutSeconds(Flags flags) {
+        if (timeout == null) {
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of(
+                timeout.equals("none")
+                        ? Callers.NO_TIMEOUT
+                        : flags.duration("--timeout", timeout).toMillis() / 1e3);
+    }
+
+    private Callers callers(Conditions configured, Optional<Routing> routing, OptionalDouble timeoutSeconds) {
+        Callers timed = configured
+                .callers()
+                .withTimeout(timeoutSeconds.orElse(configured.callers().timeoutSeconds()));
+        if (timed.timeoutSeconds() <= configured.sloSeconds()) {
+            throw BadInput.of(
+                    "--timeout",
+                    "must be longer than the goal for a wait, " + DurationText.of(configured.slo()),
+                    timeout);
+        }
+        return routing.map(timed::withBalancer).orElse(timed);
+    }
+
+    /** The other fleets of a service are simulated with a bottleneck only if its requests have CPU times. */
+    private static void requireCpuAtBottleneck(Load load) {
+        if (!load.conditions().backend().equals(Backend.UNLIMITED)
+                && !load.conditions().isServer()
                 && load.trace().size() > 0
                 && !load.trace().hasCpu()) {
             throw BadInput.of("--bottleneck", "must not stand beside --node-start without --cpu", "given");
         }
-        return new Load(load.deployment(), load.trace(), load.conditions().withBackend(backend));
     }
 
     private CpuTimes cpuTimes(Flags flags) {

@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Reads the load of all deployments of a file, and simulates it on the file's node pools. */
@@ -200,8 +201,10 @@ public final class ClusterPlay {
      *
      * @param slo replaces {@code slo.wait} of each deployment
      * @param warm replicas of each deployment at the start; empty for as recorded, or as its load needs
+     * @param flags changes the conditions that follow from the configuration
      */
-    public List<ClusterSimulation.Load> loads(Duration coldStart, Optional<Duration> slo, OptionalInt warm) {
+    public List<ClusterSimulation.Load> loads(
+            Duration coldStart, Optional<Duration> slo, OptionalInt warm, UnaryOperator<Conditions> flags) {
         List<ClusterSimulation.Load> loads = new ArrayList<>();
         for (DeploymentConfig declared : deployments) {
             AutoscalingConfig scaling = declared.autoscaling();
@@ -210,22 +213,15 @@ public final class ClusterPlay {
                     : declared.with(scaling.withSlo(
                             new ServiceLevelConfig(slo, scaling.slo().violations())));
             Optional<LoadedTrace> load = Optional.ofNullable(traces.get(config.id()));
-            int slots = Conditions.slots(config, load.map(LoadedTrace::trace).orElseGet(Trace::idle));
-            int replicas = load.map(it -> warm.orElseGet(() -> it.ran()
-                            .map(RealRun::warmReplicas)
-                            .orElseGet(() -> Conditions.warmReplicas(it.trace(), slots))))
+            Trace trace = load.map(LoadedTrace::trace).orElseGet(Trace::idle);
+            Duration lateAfter = config.autoscaling().sloWait().orElse(USUAL_WAIT);
+            Conditions conditions = flags.apply(Conditions.of(config, settings, trace, coldStart, lateAfter))
+                    .warmFor(trace);
+            int replicas = load.map(it ->
+                            warm.orElse(it.ran().map(RealRun::warmReplicas).orElse(conditions.warmReplicas())))
                     .orElse(0);
             loads.add(new ClusterSimulation.Load(
-                    config,
-                    load.map(it -> aligned(it.trace())).orElseGet(Trace::idle),
-                    new Conditions(
-                                    slots,
-                                    coldStart,
-                                    config.autoscaling().sloWait().orElse(USUAL_WAIT),
-                                    scaling.minReplicas(),
-                                    scaling.maxReplicas(),
-                                    replicas)
-                            .withCpuOf(config)));
+                    config, load.isEmpty() ? trace : aligned(trace), conditions.withWarmReplicas(replicas)));
         }
         return loads;
     }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** Creates the autoscalers that a simulation compares: Swell's policies, and the requested baselines. */
 public final class Contenders {
@@ -140,16 +141,16 @@ public final class Contenders {
     }
 
     /** The conditions of all runs. Without {@code warmReplicas}, the recorded number or one that fits the load runs at the start. */
-    public Conditions conditions(LoadedTrace load, Duration coldStart, OptionalInt warmReplicas) {
+    public Conditions conditions(
+            LoadedTrace load, Duration coldStart, OptionalInt warmReplicas, UnaryOperator<Conditions> flags) {
         AutoscalingConfig bounds = deployment.autoscaling();
-        int slots = Conditions.slots(deployment, load.trace());
-        int warm = warmReplicas.orElseGet(() ->
-                load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(load.trace(), slots)));
+        Conditions conditions = flags.apply(Conditions.of(deployment, process, load.trace(), coldStart, slo))
+                .warmFor(load.trace());
+        int warm = warmReplicas.orElse(load.ran().map(RealRun::warmReplicas).orElse(conditions.warmReplicas()));
         if (warmReplicas.isPresent() && warm > bounds.maxReplicas()) {
             throw BadInput.of("--warm-replicas", "must be at most max-replicas, " + bounds.maxReplicas(), warm);
         }
-        return new Conditions(slots, coldStart, slo, bounds.minReplicas(), bounds.maxReplicas(), warm)
-                .withCpuOf(deployment);
+        return conditions.withWarmReplicas(warm);
     }
 
     private SwellSettings read(Map<String, Double> setPoint) {

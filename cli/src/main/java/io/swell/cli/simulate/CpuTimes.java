@@ -2,7 +2,6 @@ package io.swell.cli.simulate;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
-import io.swell.simulator.Trace;
 import io.swell.simulator.trace.LoadedTrace;
 import java.time.Duration;
 import java.util.Collection;
@@ -30,17 +29,5 @@ public record CpuTimes(Map<String, Duration> byName) {
     public LoadedTrace addTo(DeploymentId deployment, LoadedTrace load) {
         Duration mean = byName.containsKey(deployment.name()) ? byName.get(deployment.name()) : byName.get("");
         return mean == null ? load : load.computing(mean);
-    }
-
-    /** What a simulation of these loads assumes about CPUs, in sentences. */
-    public static List<String> assumptions(List<Trace> loads) {
-        return loads.stream()
-                .filter(trace -> trace.size() > 0)
-                .map(
-                        trace -> trace.hasCpu()
-                                ? "With a CPU time, a request's wait includes that for a CPU or a bottleneck."
-                                : "Without a CPU time (--cpu), a replica's slots are assumed to just fill its CPU, and auto counts as 5.")
-                .distinct()
-                .toList();
     }
 }

@@ -80,7 +80,7 @@ public final class Play {
     }
 
     public LoadTimeline load() {
-        return LoadTimeline.of(trace, conditions.slots(), buckets);
+        return LoadTimeline.of(trace, conditions.capacity(trace), buckets);
     }
 
     private Witness witness() {

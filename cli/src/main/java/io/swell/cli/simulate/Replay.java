@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Recorded load from files, ready to be simulated with several configurations.
@@ -72,7 +73,8 @@ public record Replay(
         }
         ClusterPlay cluster = new ClusterPlay(process, "--replay", warnings);
         cluster.read(sources, service, columns, new SplittableRandom(0), Progress.NOBODY);
-        List<ClusterSimulation.Load> loads = cluster.loads(coldStart, Optional.empty(), OptionalInt.empty());
+        List<ClusterSimulation.Load> loads =
+                cluster.loads(coldStart, Optional.empty(), OptionalInt.empty(), UnaryOperator.identity());
         double end = loads.stream()
                 .mapToDouble(
                         each -> Math.max(each.trace().horizon(), each.trace().end()))

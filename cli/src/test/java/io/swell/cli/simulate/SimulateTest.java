@@ -66,7 +66,7 @@ class SimulateTest {
 
         assertThat(outcomes.get(0).toString())
                 .isEqualTo("{\"policy\":\"ray-serve\",\"requests\":6000,\"violationRate\":0.16416666666666666,"
-                        + "\"waitP50\":0.0,\"waitP99\":35.25,\"replicaSeconds\":50142.4,\"scaleEvents\":1,"
+                        + "\"timedOut\":0,\"waitP50\":0.0,\"waitP99\":35.25,\"replicaSeconds\":50142.4,\"scaleEvents\":1,"
                         + "\"reversals\":0,\"peakReplicas\":192,\"events\":[[40.0,1,192]]}");
         assertThat(table.lines().map(line -> line.replace(folder.toString(), "FOLDER")))
                 .containsExactly(

@@ -114,7 +114,7 @@ public record CostComparison(
         Trace trace = each.load().trace();
         Conditions replica = each.load().conditions();
         double filling = trace.cpuWork() == 0 ? replica.slots() : replica.cpu() * trace.work() / trace.cpuWork();
-        double share = each.footprint().share() / Math.min(replica.slots(), filling);
+        double share = each.footprint().share() / Math.min(replica.capacity(trace), filling);
         for (int i = 0; i < trace.size(); i++) {
             series.add(trace.arrival(i), trace.arrival(i) + trace.service(i), share);
         }

@@ -54,14 +54,16 @@ record HomedLoad(Load load, NodeShare footprint) {
      * @param requested the share of a replica's declared CPU that a pod requests
      */
     ServedLoad served(double requested, Routing routing, Agenda agenda) {
-        return !load.trace().hasCpu() && load.conditions().warmUp().isZero()
+        return !load.trace().hasCpu()
+                        && load.conditions().warmUp().isZero()
+                        && !load.conditions().isServer()
                 ? new LoadOnSlots(load.trace(), load.conditions(), requested)
                 : new LoadOnCores(load.trace(), load.conditions(), requested, routing, agenda);
     }
 
     /**
      * The share of its declared CPU that a careful operator would request for a pod: halved for as long as the fewest pods still carry
-     * the mean load at the HPA's usual target. A deployment that must not share its CPUs requests all.
+     * the mean load at the HPA's usual target. A deployment that must not share its CPUs requests all, and so does a server, which has its node to itself.
      */
     double fittingRequest(double seconds) {
         Conditions replica = load.conditions();
@@ -71,7 +73,9 @@ record HomedLoad(Load load, NodeShare footprint) {
         double needed = busyReplicas / replica.bounded(1) / (EmulatedKubernetes.USUAL.percent() / 100.0);
         double least = Math.max(needed, SMALLEST_REQUEST / replica.cpu());
         double share = 1;
-        while (load.deployment().autoscaling().overlays().shareWhenQuiet() && share / 2 >= least) {
+        while (!replica.isServer()
+                && load.deployment().autoscaling().overlays().shareWhenQuiet()
+                && share / 2 >= least) {
             share /= 2;
         }
         return share;

@@ -13,6 +13,7 @@ import io.swell.simulator.Trace;
 /**
  * Requests with CPU times, in pods of 200 threads. A pod has no CPU limit, and competes for the cores of its machine with all pods there.
  * It also serves requests without CPU times if each pod must warm up, with the slots of a replica and one queue.
+ * The pods of a server have the threads, the limit and the load balancer that Swell's nodes have.
  */
 final class LoadOnCores implements ServedLoad {
 
@@ -25,11 +26,12 @@ final class LoadOnCores implements ServedLoad {
     LoadOnCores(Trace trace, Conditions conditions, double requested, Routing routing, Agenda agenda) {
         this.agenda = agenda;
         this.conditions = conditions;
-        int filling = trace.hasCpu()
+        boolean hasThreads = trace.hasCpu() && !conditions.isServer();
+        int filling = hasThreads
                 ? Conditions.filling(trace, conditions.cpu(), Conditions.POD_THREADS)
-                : conditions.slots();
+                : conditions.capacity(trace);
         this.capacity = requested * filling;
-        this.requests = trace.hasCpu()
+        this.requests = hasThreads
                 ? new SteeredPool(
                         trace,
                         conditions

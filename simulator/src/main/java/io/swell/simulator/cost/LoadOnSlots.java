@@ -18,7 +18,8 @@ final class LoadOnSlots implements ServedLoad {
         this.capacity = requested * conditions.slots();
         this.trace = trace;
         this.slots = conditions.slots();
-        this.queue = new SlotQueue(trace, conditions.sloSeconds());
+        this.queue = new SlotQueue(
+                trace, conditions.sloSeconds(), conditions.callers().timeoutSeconds());
     }
 
     @Override

@@ -12,13 +12,16 @@ final class SlotQueue {
 
     private final Trace trace;
     private final double sloSeconds;
+    private final double timeoutSeconds;
 
     /** A heap of the times at which the slots are free. */
     private double[] freeAt = new double[0];
 
     private double now;
     private int arrived;
+    /** Including those that have timed out. */
     private int started;
+
     private int startedLate;
     /** Service times of the requests that have started, without what removed slots had left to do. */
     private double work;
@@ -27,21 +30,25 @@ final class SlotQueue {
     /** Sum of the arrival times of the requests that wait. */
     private double queuedArrivals;
 
-    SlotQueue(Trace trace, double sloSeconds) {
+    SlotQueue(Trace trace, double sloSeconds, double timeoutSeconds) {
+        this.timeoutSeconds = timeoutSeconds;
         this.trace = trace;
         this.sloSeconds = sloSeconds;
     }
 
     void playUntil(double seconds) {
-        while (started < trace.size() && freeAt.length > 0) {
+        while (started < trace.size()) {
             double arrival = trace.arrival(started);
-            double start = Math.max(arrival, freeAt[0]);
+            double free = freeAt.length == 0 ? Double.POSITIVE_INFINITY : Math.max(arrival, freeAt[0]);
+            double start = Math.min(free, arrival + timeoutSeconds);
             if (start > seconds) {
                 break;
             }
-            double service = trace.service(started);
-            replaceFirst(start + service);
-            work += service;
+            if (free <= start) {
+                double service = trace.service(started);
+                replaceFirst(start + service);
+                work += service;
+            }
             waits += start - arrival;
             startedLate += start - arrival > sloSeconds ? 1 : 0;
             queuedArrivals -= started++ < arrived ? arrival : 0;

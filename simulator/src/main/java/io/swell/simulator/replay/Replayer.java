@@ -142,18 +142,10 @@ public record Replayer(
 
     private Estimate.Draw playOnce(DeploymentConfig config, Trace trace, Duration lateAfter, double phase) {
         AutoscalingConfig autoscaling = config.autoscaling();
-        int slots = Conditions.slots(config, trace);
-        int warm = load.ran().map(RealRun::warmReplicas).orElseGet(() -> Conditions.warmReplicas(trace, slots));
-        Conditions conditions = new Conditions(
-                        slots,
-                        coldStart(),
-                        lateAfter,
-                        autoscaling.minReplicas(),
-                        autoscaling.maxReplicas(),
-                        warm,
-                        load.starts(),
-                        load.handles())
-                .withCpuOf(config);
+        Conditions configured = Conditions.of(config, process, trace, coldStart(), lateAfter);
+        int warm = load.ran().map(RealRun::warmReplicas).orElse(configured.warmReplicas());
+        Conditions conditions =
+                configured.withWarmReplicas(warm).withStarts(load.starts()).withHandles(load.handles());
         // This policy's result depends on where its sync periods begin. Idle time in front moves them, and removes no
         // replica at the minimum.
         boolean isPeriodic = autoscaling.policy().equals("target-tracking") && warm <= autoscaling.minReplicas();

@@ -16,12 +16,14 @@ import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
 import io.swell.simulator.Trace;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
 
 /**
  * Simulates several deployments together on node pools, with the controller's own autoscaler, fleet and node planner. Requests have
@@ -54,6 +56,7 @@ public final class ClusterSimulation {
     private final List<Load> loads;
     private final Map<DeploymentId, PlayedDeployment> deployments = new LinkedHashMap<>();
     private final Map<String, String> troubles = new TreeMap<>();
+    private final List<PlayedDeployment> servers;
     private final SimulatedPusher pusher;
     private final PlayedController controller;
     private final Agenda agenda = new Agenda();
@@ -71,8 +74,11 @@ public final class ClusterSimulation {
         this.pusher = new SimulatedPusher(meters, callers, settings.metricsPusher(), phase);
         for (Load load : loads) {
             DeploymentId id = load.deployment().id();
-            deployments.put(id, new PlayedDeployment(load, requireNonNull(meters.get(id)), pusher, agenda));
+            deployments.put(id, new PlayedDeployment(load, pusher, agenda));
         }
+        this.servers = deployments.values().stream()
+                .filter(each -> each.config.isServer())
+                .toList();
         this.controller = new PlayedController(settings, deployments, warmPlatform(), false);
         controller.autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         controller.autoscaler.wallTime(
@@ -162,6 +168,9 @@ public final class ClusterSimulation {
     private void turn() {
         double now = seconds();
         agenda.playUntil(now);
+        for (PlayedDeployment each : servers) {
+            each.servers.sample(now, each.reservedNodes::contains, controller.autoscaler);
+        }
         if (pusher.dueAt() <= now) {
             pusher.push(now, controller.autoscaler.load());
         }
@@ -207,14 +216,26 @@ public final class ClusterSimulation {
                     .anyMatch(each -> !each.requests.isDone() && each.requests.running() > 0)) {
                 servedAt = seconds();
             } else if (seconds() - servedAt > PATIENCE_SECONDS + longestStarts) {
-                refuseIfRequestsWait();
+                refuseAny(each -> each.requests.queued() > 0);
             }
         }
+        refuseAny(each -> each.requests.state().isUnserved() && (!troubles.isEmpty() || !fitsAPool(each.config)));
     }
 
-    private void refuseIfRequestsWait() {
+    /** Each node has processors and memory, even if its pool does not say how much. */
+    private boolean fitsAPool(DeploymentConfig config) {
+        return settings.nodePools().stream().anyMatch(pool -> {
+            Map<String, Double> offered =
+                    new HashMap<>(Map.of(Packing.CPU, Double.MAX_VALUE, Packing.MEMORY, Double.MAX_VALUE));
+            offered.putAll(pool.resources().amounts());
+            return config.resources().amounts().entrySet().stream()
+                    .allMatch(need -> need.getValue() <= offered.getOrDefault(need.getKey(), 0.0));
+        });
+    }
+
+    private void refuseAny(Predicate<PlayedDeployment> getsNoReplica) {
         for (PlayedDeployment each : deployments.values()) {
-            if (each.requests.queued() > 0) {
+            if (getsNoReplica.test(each)) {
                 throw BadInput.of(
                         "swell.node-pools",
                         "must have capacity for a replica of " + each.config.id() + ", whose requests never got one",

@@ -105,8 +105,8 @@ final class PlayedController {
         this.scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, 0);
         deployments.forEach((id, played) -> {
             PlayedDeployment.deploy(autoscaler, played.config, played.hasCpu);
-            autoscaler.adopt(id, played.requests.running());
-            autoscaler.observeRunning(id, played.requests.running());
+            autoscaler.adopt(id, played.runningReplicas());
+            autoscaler.observeRunning(id, played.runningReplicas());
             fleet.deploy(id, specs.template(played.config));
         });
         platform.nodes.values().removeIf(PlayedNode::isEnding);
@@ -231,17 +231,20 @@ final class PlayedController {
 
     private void carryOut(NodeCommand command, long now) {
         if (command instanceof NodeCommand.Seal seal) {
-            node(seal.host()).ifPresent(PlayedNode::seal);
+            node(seal.host()).ifPresent(node -> node.seal(now));
         } else if (command instanceof NodeCommand.Call call) {
             NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
             for (int count = ordered(pool); count < call.growTo().orElse(0); count++) {
                 PlayedNode node = new PlayedNode(
                         pool, ++platform.nodesOrdered, after(now, pool.startTime()), maxWarmUp, platform.agenda);
                 platform.nodes.put(node.process, node);
+                deployments
+                        .values()
+                        .forEach(each -> node.install(each, after(node.joinsMicros, each.conditions.coldStart())));
             }
             for (PlayedNode node : nodesOf(pool)) {
                 if (call.remove().contains(node.id) && !node.isEnding()) {
-                    node.endsMicros = after(now, NODE_END);
+                    node.end(after(now, NODE_END));
                     fleet.hostGone(node.process, now);
                 }
             }

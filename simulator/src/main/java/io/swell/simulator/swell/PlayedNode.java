@@ -5,6 +5,7 @@ import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
@@ -14,17 +15,24 @@ import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** A simulated node of a pool. Like a replica host, it obeys the fleet and reports its replicas. */
+/**
+ * A simulated node of a pool. Like a replica host, it obeys the fleet and reports its replicas. A server takes requests from its start
+ * until the node is sealed, with or without its replica.
+ */
 final class PlayedNode {
 
     /** Keeps the numbers of running requests fresh, by which the planner chooses the node to close. */
     private static final long REPORT_MICROS = 5_000_000;
+
+    /** A sealed node with a server stays so long, for its load balancer to notice. */
+    private static final long NOTICE_MICROS = 15_000_000;
 
     private static final class Hosted {
         final PlayedDeployment deployment;
@@ -43,7 +51,9 @@ final class PlayedNode {
         }
 
         int busy() {
-            return phase == ReplicaPhase.STARTING ? 0 : deployment.requests.busy(number);
+            return phase == ReplicaPhase.STARTING || deployment.conditions.isServer()
+                    ? 0
+                    : deployment.requests.busy(number);
         }
     }
 
@@ -60,6 +70,13 @@ final class PlayedNode {
     /** By deployment, when its code is warm in this JVM, in seconds. */
     private final Map<PlayedDeployment, Double> warmAt = new HashMap<>();
 
+    /** With the time at which each is ready. */
+    private final Map<PlayedDeployment, Long> startingServers = new LinkedHashMap<>();
+
+    /** With the node's number in the {@link SteeredPool} of each, until it has drained. */
+    private final Map<PlayedDeployment, Integer> servers = new LinkedHashMap<>();
+
+    private long noticedMicros;
     private boolean isSealed;
     private boolean isChanging;
     private long reportMicros = Long.MIN_VALUE;
@@ -74,6 +91,18 @@ final class PlayedNode {
         this.joinsMicros = joinsMicros;
     }
 
+    /** Starts the deployment's server with the node, if it has one and the node is behind its load balancer. */
+    void install(PlayedDeployment deployment, long readyMicros) {
+        if (deployment.conditions.isServer() && servesCallers()) {
+            startingServers.put(deployment, readyMicros);
+            isChanging = true;
+        }
+    }
+
+    private boolean servesCallers() {
+        return pool.resources().amounts().containsKey(ResourceAmounts.SERVER);
+    }
+
     /** @param readyMicros when a replica that is started now will run */
     void obey(ReplicaOperation order, PlayedDeployment deployment, long readyMicros) {
         Hosted known = replicas.get(order.replica());
@@ -85,7 +114,9 @@ final class PlayedNode {
             }
         } else if (known != null) {
             if (known.phase == ReplicaPhase.RUNNING) {
-                deployment.requests.drain(known.number);
+                if (!deployment.reservedNodes.remove(known.number)) {
+                    deployment.requests.drain(known.number);
+                }
                 known.phase = ReplicaPhase.DRAINING;
             }
             if (order instanceof ReplicaOperation.Drain drain && known.phase != ReplicaPhase.STARTING) {
@@ -101,7 +132,9 @@ final class PlayedNode {
 
     /** To be called once a second. */
     HostUse measure() {
-        return processors.measure();
+        return processors.measure(servers.entrySet().stream()
+                .mapToDouble(each -> each.getKey().servers.cpu(each.getValue()))
+                .sum());
     }
 
     boolean isEnding() {
@@ -116,9 +149,26 @@ final class PlayedNode {
         return new NodeListing.Node(id, now >= joinsMicros ? NodeListing.State.RUNNING : NodeListing.State.STARTING);
     }
 
-    void seal() {
-        isSealed |= replicas.isEmpty();
+    void seal(long now) {
+        if (replicas.isEmpty() && !isSealed) {
+            leaveBalancers();
+            isSealed = true;
+            noticedMicros = now + NOTICE_MICROS;
+            isChanging |= !servers.isEmpty();
+        }
         reportSoon();
+    }
+
+    void end(long atMicros) {
+        endsMicros = atMicros;
+        if (!isSealed) {
+            leaveBalancers();
+        }
+    }
+
+    private void leaveBalancers() {
+        startingServers.clear();
+        servers.forEach((deployment, number) -> deployment.requests.drain(number));
     }
 
     void reportSoon() {
@@ -138,6 +188,7 @@ final class PlayedNode {
     Optional<HostChanges> advance(long now) {
         if (isChanging) {
             isChanging = false;
+            advanceServers(now);
             replicas.values().forEach(replica -> advance(replica, now));
         }
         if (now < reportMicros) {
@@ -147,10 +198,36 @@ final class PlayedNode {
         return Optional.of(inventory());
     }
 
+    private void advanceServers(long now) {
+        startingServers.forEach((deployment, readyMicros) -> {
+            if (now >= readyMicros) {
+                servers.put(deployment, deployment.requests.add(processors.ofServer(), warmAt(deployment)));
+            }
+        });
+        startingServers.keySet().removeAll(servers.keySet());
+        if (isSealed
+                && now >= noticedMicros
+                && servers.entrySet().removeIf(each -> each.getKey().requests.busy(each.getValue()) == 0)) {
+            reportSoon();
+        }
+        isChanging |= !startingServers.isEmpty() || awaitsServers();
+    }
+
+    private boolean awaitsServers() {
+        return isSealed && !servers.isEmpty();
+    }
+
     private void advance(Hosted replica, long now) {
-        if (replica.phase == ReplicaPhase.STARTING && now >= replica.readyMicros) {
-            replica.number =
-                    replica.deployment.requests.add(processors.of(replica.deployment), warmAt(replica.deployment));
+        PlayedDeployment deployment = replica.deployment;
+        Integer server = servers.get(deployment);
+        boolean isReady = deployment.conditions.isServer() ? server != null : now >= replica.readyMicros;
+        if (replica.phase == ReplicaPhase.STARTING && isReady) {
+            if (server == null) {
+                replica.number = deployment.requests.add(processors.of(deployment), warmAt(deployment));
+            } else {
+                replica.number = server;
+                deployment.reservedNodes.add(server);
+            }
             replica.phase = ReplicaPhase.RUNNING;
             reportSoon();
         } else if (replica.phase == ReplicaPhase.DRAINING && replica.busy() == 0) {
@@ -194,7 +271,12 @@ final class PlayedNode {
                 isSealed,
                 replicas.values().stream()
                         .anyMatch(each -> each.phase == ReplicaPhase.DRAINING && each.drainsWithoutDeadline),
-                replicas.values().stream().mapToInt(Hosted::busy).sum());
+                replicas.values().stream().mapToInt(Hosted::busy).sum() + (awaitsServers() ? 1 : 0),
+                "",
+                servesCallers(),
+                Optional.empty(),
+                Optional.empty(),
+                awaitsServers() ? Optional.of("its server") : Optional.empty());
         return new HostChanges(
                 process,
                 HostChanges.EVERYTHING,

@@ -47,13 +47,19 @@ final class PlayedProcessors {
         return tenant(deployment).cores;
     }
 
+    /** For the requests of a server, which measures them itself. */
+    Cores.Tenant ofServer() {
+        return cores.newTenant();
+    }
+
     private Tenant tenant(PlayedDeployment deployment) {
         return tenants.computeIfAbsent(deployment, first -> new Tenant(cores.newTenant()));
     }
 
-    HostUse measure() {
+    /** @param cpuOfServers which belongs to no replica */
+    HostUse measure(double cpuOfServers) {
         List<HostUse.Share> shares = new ArrayList<>();
-        double cpu = 0;
+        double cpu = cpuOfServers;
         boolean isUsedUp = false;
         double taken = 0;
         double held = 0;

@@ -63,13 +63,31 @@ final class SimulatedPusher {
 
     /** A request waits. As in a handle, this makes a report urgent if no replica runs or the load has grown much. */
     void mustWait(DeploymentId deployment, double now, int running) {
-        LoadMeter meter = Objects.requireNonNull(meters.get(deployment));
+        LoadMeter meter = meter(deployment);
         if (running == 0 || (meter.isPastEdge() && meter.ongoing() > smallestEdge)) {
-            long nowNanos = nanos(now);
-            if (reports.noteUrgency(deployment, nowNanos)) {
-                schedule(nowNanos);
-            }
+            hurry(deployment, now);
         }
+    }
+
+    /** Makes a report urgent, unless the controller knows the deployment's load. */
+    void hurry(DeploymentId deployment, double now) {
+        if (reports.noteUrgency(deployment, nanos(now))) {
+            schedule(nanos(now));
+        }
+    }
+
+    /** That of the deployment's handles. */
+    LoadMeter meter(DeploymentId deployment) {
+        return Objects.requireNonNull(meters.get(deployment));
+    }
+
+    /** Adds a further meter of one of its deployments. */
+    void register(HandleId id, LoadMeter meter) {
+        reports.register(id, meter);
+    }
+
+    void remove(HandleId id, double now) {
+        reports.remove(id, nanos(now));
     }
 
     /** Sends the report that is due, and schedules the next one. */
@@ -93,7 +111,7 @@ final class SimulatedPusher {
         dueNanos = Math.max(nowNanos, reports.dueNanos());
     }
 
-    private static long nanos(double seconds) {
+    static long nanos(double seconds) {
         return Math.round(seconds * 1e9);
     }
 }

@@ -8,19 +8,18 @@ import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.simulator.Cadence;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Heap;
-import io.swell.simulator.Scaler;
 import io.swell.simulator.SimulatedPool;
 import io.swell.simulator.Witness;
-import java.time.Duration;
 import java.util.Map;
 
 /**
  * Runs the controller's real autoscaler in a simulation. It decides when a report arrives, when the number of running replicas
  * changes, and when a decision is due, at the same times as the control loop.
  */
-final class SwellScaler implements Scaler {
+final class SwellScaler extends MeteredCalls {
 
     private static final double NO_NEWS = Double.POSITIVE_INFINITY;
 
@@ -28,9 +27,9 @@ final class SwellScaler implements Scaler {
     private final SimulatedPool pool;
     private final Heap heap;
     private final Witness witness;
-    private final double sloWait;
-    private final LoadMeter meter = new LoadMeter(0);
-    private final SimulatedPusher pusher;
+    private final ServerReports servers;
+    private final Cadence sampling = new Cadence(ServerReports.SAMPLING);
+    private final boolean isServer;
     private final Autoscaler autoscaler;
     private final TickSchedule ticks;
     private final SmoothedUse use = new SmoothedUse();
@@ -41,23 +40,26 @@ final class SwellScaler implements Scaler {
 
     /** @param startMillis time of day at second 0, in milliseconds since 1970 */
     SwellScaler(SwellPolicy policy, long startMillis, Conditions conditions, SimulatedPool pool, Witness witness) {
+        super(
+                policy.deployment(),
+                new SimulatedPusher(
+                        policy.deployment().id(),
+                        new LoadMeter(0),
+                        conditions.handles(),
+                        policy.pusher(),
+                        policy.phase()));
         this.id = policy.deployment().id();
         this.pool = pool;
         this.heap = conditions.heap();
         this.witness = witness;
-        this.sloWait = policy.deployment()
-                .autoscaling()
-                .sloWait()
-                .map(Duration::toNanos)
-                .map(nanos -> nanos / 1e9)
-                .orElse(Double.POSITIVE_INFINITY);
-        this.pusher = new SimulatedPusher(id, meter, conditions.handles(), policy.pusher(), policy.phase());
+        this.isServer = conditions.isServer();
+        this.servers = new ServerReports(config, pool, pusher);
         this.ticks = new TickSchedule(policy.controller().controlLoopInterval(), 0);
         this.nextTickMicros = ticks.set(0);
         this.autoscaler = new Autoscaler(policy.controller(), () -> 0);
         autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         PlayedDeployment.deploy(autoscaler, policy.deployment(), pool.hasCpu());
-        this.measureAt = pool.hasCpu() ? 1 : NO_NEWS;
+        this.measureAt = pool.hasCpu() && !isServer ? 1 : NO_NEWS;
         autoscaler.wallTime(startMillis, 0);
         autoscaler.adopt(id, pool.target());
         autoscaler.observeRunning(id, pool.running());
@@ -65,12 +67,17 @@ final class SwellScaler implements Scaler {
 
     @Override
     public double dueAt() {
-        return Math.min(Math.min(newsAt, measureAt), Math.min(pusher.dueAt(), nextTickMicros / 1e6));
+        return Math.min(
+                Math.min(newsAt, isServer ? sampling.dueAt() : measureAt),
+                Math.min(pusher.dueAt(), nextTickMicros / 1e6));
     }
 
     @Override
     public int decide(double now) {
         long nowMicros = Math.round(now * 1e6);
+        if (isServer && sampling.strikes(now)) {
+            servers.sample(now, node -> true, autoscaler);
+        }
         if (pusher.dueAt() <= now) {
             pusher.push(now, autoscaler.load());
         }
@@ -109,38 +116,12 @@ final class SwellScaler implements Scaler {
     }
 
     @Override
-    public void arrived(double now) {
-        meter.queued(nanos(now));
-    }
-
-    @Override
-    public void mustWait(double now) {
-        pusher.mustWait(id, now, pool.running());
-    }
-
-    @Override
-    public void started(double now, double waited) {
-        meter.assigned(nanos(now), waited > sloWait);
-    }
-
-    @Override
-    public void waitedForCpu(double now, double forSlot, double forCpu) {
-        if (forSlot <= sloWait && forSlot + forCpu > sloWait) {
-            meter.late(nanos(now));
-        }
-    }
-
-    @Override
-    public void ended(double now) {
-        meter.completed(nanos(now));
+    int runningReplicas() {
+        return pool.running();
     }
 
     @Override
     public void runningChanged(double now) {
         newsAt = now;
-    }
-
-    private static long nanos(double seconds) {
-        return Math.round(seconds * 1e9);
     }
 }

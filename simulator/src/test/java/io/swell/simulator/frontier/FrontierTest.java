@@ -11,7 +11,7 @@ class FrontierTest {
 
     private static FrontierPoint point(String policy, double setPoint, double cost, double late) {
         return new FrontierPoint(
-                OptionalDouble.of(setPoint), new Outcome(policy, 100, late, 0, 0, 0, cost, 0, 0, 1, List.of()));
+                OptionalDouble.of(setPoint), new Outcome(policy, 100, late, 0, 0, 0, 0, cost, 0, 0, 1, List.of()));
     }
 
     // late

@@ -313,6 +313,7 @@ public final class ClusterReport {
                     .put("requests", each.requests())
                     .put("late", each.violationRate())
                     .put("keepsPromise", lateness(each.policy()).keepsPromise())
+                    .put("timedOut", each.timedOut())
                     .put("waitP99", each.waitP99())
                     .put("waitMax", each.waitMax())
                     .put("peakReplicas", each.peakReplicas())

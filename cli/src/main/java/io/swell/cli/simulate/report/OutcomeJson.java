@@ -73,6 +73,7 @@ public final class OutcomeJson {
                 .put("policy", outcome.policy())
                 .put("requests", outcome.requests())
                 .put("violationRate", outcome.violationRate())
+                .put("timedOut", outcome.timedOut())
                 .put("waitP50", nanos(outcome.waitP50()))
                 .put("waitP99", nanos(outcome.waitP99()))
                 .put("replicaSeconds", nanos(outcome.replicaSeconds()))

@@ -1,0 +1,117 @@
+package io.swell.simulator.swell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.SwellSettings;
+import io.swell.simulator.Backend;
+import io.swell.simulator.Conditions;
+import io.swell.simulator.FixedSize;
+import io.swell.simulator.NodeSeries;
+import io.swell.simulator.Outcome;
+import io.swell.simulator.Routing;
+import io.swell.simulator.Simulation;
+import io.swell.simulator.Trace;
+import io.swell.simulator.Witness;
+import io.swell.simulator.cost.OtherFleets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Each node of the server has one CPU and ten connections. A request holds a connection for half a second, so 20 a second fill a node. */
+class SimulatedServerTest {
+
+    private static final SwellSettings SETTINGS = SwellSettings.fromConfig(ConfigFactory.parseString(
+                    """
+                    swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
+                    swell.deployments.shop { server = true, autoscaling { max-replicas = 20, slo.wait = 500ms } }
+                    """)
+            .withFallback(ConfigFactory.defaultReference()));
+
+    private static final DeploymentConfig SHOP = SETTINGS.deployments().get(0);
+    private static final Backend POOL = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.NODE);
+
+    private static Trace steady(int perSecond) {
+        Trace.Builder requests = new Trace.Builder();
+        for (int i = 0; i < 400 * perSecond; i++) {
+            requests.add((double) i / perSecond, 0.5);
+        }
+        return requests.build().computing(0.002);
+    }
+
+    private static Conditions conditions(Trace trace, Backend backend) {
+        return Conditions.of(SHOP, SETTINGS, trace, Duration.ofSeconds(1), Duration.ofMillis(500))
+                .withBackend(backend)
+                .withWarmReplicas(1);
+    }
+
+    private static ClusterOutcome play(Trace trace, Conditions conditions) {
+        return ClusterSimulation.run(
+                SETTINGS, List.of(new ClusterSimulation.Load(SHOP, trace, conditions)), 0.3, share -> {});
+    }
+
+    @Test
+    void aFullConnectionPoolGetsNodesThoughTheCpuIsIdle() {
+        Trace trace = steady(50);
+
+        assertThat(play(trace, conditions(trace, POOL)).nodes().get(NodeSeries.STEPS - 2))
+                .isGreaterThanOrEqualTo(3);
+        assertThat(play(trace, conditions(trace, Backend.UNLIMITED)).launched()).isZero();
+    }
+
+    @Test
+    void itsNodesAlsoReportInASimulationWithoutPools() {
+        Trace trace = steady(50);
+        SwellPolicy swell = new SwellPolicy("swell", SHOP, SETTINGS.controller(), SETTINGS.metricsPusher(), 0.3);
+
+        assertThat(swell.play(trace, conditions(trace, POOL)).peakReplicas()).isGreaterThanOrEqualTo(3);
+        assertThat(swell.play(trace, conditions(trace, Backend.UNLIMITED)).peakReplicas())
+                .isOne();
+    }
+
+    @Test
+    void surplusNodesLeaveWithoutDelayingARequest() {
+        Trace trace = steady(2).lasting(1_500);
+        ClusterOutcome outcome = play(trace, conditions(trace, POOL).withWarmReplicas(4));
+
+        assertThat(outcome.nodes().get(0)).isEqualTo(4);
+        assertThat(outcome.nodes().get(NodeSeries.STEPS - 2)).isEqualTo(1);
+        assertThat(outcome.deployments().get(0).waitMax()).isZero();
+    }
+
+    @Test
+    void theOtherFleetsHaveItsConnectionsOrItsLimit() {
+        Trace trace = steady(50);
+        for (Conditions node : List.of(
+                conditions(trace, POOL), conditions(trace, Backend.UNLIMITED).withSlots(10))) {
+            OtherFleets others = new OtherFleets(
+                    List.of(new ClusterSimulation.Load(SHOP, trace, node)),
+                    SETTINGS.nodePools(),
+                    400,
+                    Optional.empty());
+
+            assertThat(others.fixed().setting()).isEqualTo("3 nodes");
+            assertThat(others.usualKubernetes().total().share())
+                    .as("the HPA sees an idle CPU")
+                    .isGreaterThan(0.9);
+        }
+    }
+
+    @Test
+    void takingTurnsQueuesARequestBehindALongOneUntilItsTimeout() {
+        Trace trace = Trace.of(new double[] {0, 1, 3}, new double[] {100, 1, 1});
+        Conditions two = conditions(trace, Backend.UNLIMITED).withSlots(1).withWarmReplicas(2);
+        Outcome inTurn = fixed(trace, two);
+        Outcome leastBusy = fixed(trace, two.withCallers(two.callers().withBalancer(Routing.LEAST_BUSY)));
+
+        assertThat(inTurn.timedOut()).isOne();
+        assertThat(inTurn.waitMax()).isEqualTo(60);
+        assertThat(leastBusy.waitMax()).isZero();
+    }
+
+    private static Outcome fixed(Trace trace, Conditions conditions) {
+        return Simulation.run("fixed", trace, conditions, pool -> new FixedSize(), Witness.NOBODY);
+    }
+}
