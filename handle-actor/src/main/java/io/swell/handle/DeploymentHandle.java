@@ -2,8 +2,8 @@ package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.DeclaredType;
@@ -55,19 +55,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class DeploymentHandle<Req, Res> implements AutoCloseable {
 
-    /** Added to a call's timeout, so that the handle's own failure arrives first: its message says more. */
-    private static final Duration ASK_MARGIN = Duration.ofSeconds(5);
-
     /** Longest timeout, since Akka refuses timers of years. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofDays(30);
 
     private static final Tracing TRACING = Tracing.ofProcess();
 
     private final DeploymentId deployment;
-    private final Supplier<ActorRef<HandleCommand>> newActor;
-    private volatile @Nullable ActorRef<HandleCommand> actor;
-    private volatile boolean closed;
-    private final ActorSystem<?> system;
+    private final HandleLink link;
     private final Class<Res> responseType;
     private final Duration defaultTimeout;
     private final List<CallInterceptor> interceptors;
@@ -102,14 +96,32 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             ActorSystem<?> system,
             Class<Res> responseType,
             Duration defaultTimeout) {
+        this(deployment, new HandleLink(null, system, newActor), responseType, defaultTimeout);
+    }
+
+    /**
+     * A handle that stays valid when its node replaces its actor system.
+     *
+     * @param newActor spawns a {@link HandleActor} in the node's current system
+     * @hidden
+     */
+    public DeploymentHandle(
+            DeploymentId deployment,
+            Supplier<ActorRef<HandleCommand>> newActor,
+            LastingNode node,
+            Class<Res> responseType,
+            Duration defaultTimeout) {
+        this(deployment, new HandleLink(node, node.system(), newActor), responseType, defaultTimeout);
+    }
+
+    private DeploymentHandle(
+            DeploymentId deployment, HandleLink link, Class<Res> responseType, Duration defaultTimeout) {
         this.deployment = deployment;
-        this.newActor = newActor;
-        this.actor = newActor.get();
-        this.system = system;
+        this.link = link;
         this.responseType = boxed(responseType);
-        PayloadFormat.get(system).declare(responseType);
+        PayloadFormat.get(link.system()).declare(responseType);
         this.defaultTimeout = checked(defaultTimeout);
-        this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
+        this.interceptors = Interceptors.get(link.system()).of(CallInterceptor.class);
     }
 
     public DeploymentId deployment() {
@@ -156,7 +168,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
 
     /** The same with options. */
     public Flow.Publisher<Res> stream(CallOptions options, Req request) {
-        DeclaredType any = PayloadFormat.get(system).any();
+        DeclaredType any = PayloadFormat.get(link.system()).any();
         StreamCall call = new StreamCall(any.of(Objects.requireNonNull(request, "a request must not be null")));
         return stream(options, call, new StreamFormat.Content<Res>() {
             @Override
@@ -213,7 +225,11 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         StreamFormat<T> format = call instanceof Answer<?> answer
                 ? new StreamFormat<>(deployment, answer.requestId(), content, answer.intercepted())
                 : new StreamFormat<>(deployment, "", content, null);
-        StreamReader.start(system, call, format, subscriber);
+        if (link.isPaused()) {
+            var unused = link.resumed().thenRun(() -> StreamReader.start(link.system(), call, format, subscriber));
+        } else {
+            StreamReader.start(link.system(), call, format, subscriber);
+        }
     }
 
     /**
@@ -229,7 +245,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             StreamFormat.Content<T> content,
             Flow.Subscriber<? super T> subscriber) {
         StreamReader.start(
-                system,
+                link.system(),
                 CompletableFuture.completedFuture(stream),
                 new StreamFormat<>(deployment, Objects.requireNonNullElse(options.requestId, ""), content, null),
                 subscriber);
@@ -242,7 +258,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      */
     public void discard(CompletableFuture<?> call) {
         if (!call.cancel(false) && !call.isCompletedExceptionally() && call.join() instanceof StreamCall.Opened) {
-            StreamReader.discard(call.join(), system);
+            StreamReader.discard(call.join(), link.system());
             InterceptedCall intercepted = call instanceof Answer<?> answer ? answer.intercepted() : null;
             if (intercepted != null) {
                 intercepted.endStream(false);
@@ -257,7 +273,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @hidden
      */
     public Runnable countAsWaiting() {
-        ActorRef<HandleCommand> handle = actor();
+        ActorRef<HandleCommand> handle = link.actor();
         handle.tell(HandleActor.Outside.BEGINS);
         return () -> handle.tell(HandleActor.Outside.ENDS);
     }
@@ -298,7 +314,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             @Nullable ParentRequest madeFor) {
         ParentRequest parent = options.isDetached ? null : madeFor;
         Duration wait = parent == null ? timeout : Collections.min(List.of(timeout, parent.remaining()));
-        if (closed) {
+        if (link.isClosed()) {
             return failed(new RequestOutcome.NotRunning(deployment, "its handle was closed"), context);
         }
         if (parent != null && parent.isAbandoned()) {
@@ -307,22 +323,11 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         CallChain inherited = parent == null ? CallChain.NONE : parent.chainTo(deployment);
         CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
         Tracing.Step step = TRACING.call(deployment, context.withMethod(MethodCall.methodOf(request)));
-        ActorRef<HandleCommand> handle = actor();
-        HandleCommand.Ticket ticket = new HandleCommand.Ticket();
-        CompletionStage<RequestOutcome> outcome = AskPattern.ask(
-                handle,
-                replyTo -> new HandleCommand.Call(
-                        request,
-                        Optional.of(wait),
-                        replyTo,
-                        ticket,
-                        step.context(),
-                        chain,
-                        options.isIdempotent,
-                        options.key),
-                wait.plus(ASK_MARGIN),
-                system.scheduler());
-        Runnable cancel = () -> handle.tell(new HandleCommand.Cancel(ticket));
+        SentCall.Message message = (left, replyTo, ticket) -> new HandleCommand.Call(
+                request, Optional.of(left), replyTo, ticket, step.context(), chain, options.isIdempotent, options.key);
+        SentCall sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
+        CompletionStage<RequestOutcome> outcome = sent.outcome();
+        Runnable cancel = sent::cancel;
         Answer<T> answer = new Answer<>(context.requestId(), cancel);
         if (parent != null) {
             parent.adopt(answer, cancel);
@@ -330,8 +335,8 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
                 (arrived, error) -> StreamReader.discard(
-                        answer.arrive(() -> response(arrived, error, context.requestId(), expected)), system),
-                code -> HandleThreads.runAfterTurn(code, system.executionContext()));
+                        answer.arrive(() -> response(arrived, error, context.requestId(), expected)), link.system()),
+                code -> HandleThreads.runAfterTurn(code, link.system().executionContext()));
         return answer;
     }
 
@@ -342,17 +347,12 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     /** Accepts no more calls. Those under way are answered. */
     @Override
     public void close() {
-        closed = true;
-        rest();
+        link.close();
     }
 
     /** Releases the handle's memory until the next call. Calls under way are answered. */
-    public synchronized void rest() {
-        ActorRef<HandleCommand> running = actor;
-        actor = null;
-        if (running != null) {
-            running.tell(HandleActor.Close.INSTANCE);
-        }
+    public void rest() {
+        link.rest();
     }
 
     /**
@@ -362,25 +362,9 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      * @hidden
      */
     public void restWith(ActorRef<?> owner) {
-        actor().tell(new HandleActor.EndWith(owner, this::rest));
-    }
-
-    private ActorRef<HandleCommand> actor() {
-        ActorRef<HandleCommand> running = actor;
-        return running != null ? running : start();
-    }
-
-    private synchronized ActorRef<HandleCommand> start() {
-        ActorRef<HandleCommand> running = actor;
-        if (running == null) {
-            running = newActor.get();
-            if (closed) {
-                running.tell(HandleActor.Close.INSTANCE); // closed during this call, which is still answered
-            } else {
-                actor = running;
-            }
+        if (!link.isPaused()) {
+            link.actor().tell(new HandleActor.EndWith(owner, this::rest));
         }
-        return running;
     }
 
     private static @Nullable String problem(RequestOutcome outcome) {

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.List;
 import java.util.Optional;
@@ -33,17 +34,17 @@ public final class JsonMappers implements Extension {
     private static final AbstractExtensionId<JsonMappers> ID = new AbstractExtensionId<>() {
         @Override
         public JsonMappers createExtension(ExtendedActorSystem system) {
-            return new JsonMappers(system);
+            return LastingNode.get(system).keep(JsonMappers.class, () -> new JsonMappers(system));
         }
     };
 
-    private final ExtendedActorSystem system;
+    private final LastingNode node;
     private final ClassLoader classes;
     private final List<Consumer<ObjectMapper>> customizers = new CopyOnWriteArrayList<>();
     private volatile @Nullable ArgumentValidation validation;
 
     private JsonMappers(ExtendedActorSystem system) {
-        this.system = system;
+        this.node = LastingNode.get(system);
         this.classes = system.dynamicAccess().classLoader();
     }
 
@@ -63,10 +64,10 @@ public final class JsonMappers implements Extension {
 
     /** @param isStrict whether it refuses a field that is given twice, and a record without one of its {@link RequiredFields} */
     ObjectMapper create(boolean isStrict) {
-        ObjectMapper mapper = JacksonObjectMapperProvider.get(system)
+        ObjectMapper mapper = JacksonObjectMapperProvider.get(node.system())
                 .create("swell-payload", Optional.of(new JsonFactory()))
                 .setVisibility(VisibilityChecker.Std.defaultInstance()) // Akka's default shows private fields
-                .setPolymorphicTypeValidator(PayloadFormat.get(system).classNames())
+                .setPolymorphicTypeValidator(PayloadFormat.get(node.system()).classNames())
                 .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.swell.shared.input.Failures;
+import io.swell.shared.lasting.LastingNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ public final class OwnWork implements Extension {
     private static final ExtensionId<OwnWork> ID = new ExtensionId<>() {
         @Override
         public OwnWork createExtension(ActorSystem<?> system) {
-            return new OwnWork();
+            return LastingNode.get(system).keep(OwnWork.class, OwnWork::new);
         }
     };
 
@@ -54,6 +55,11 @@ public final class OwnWork implements Extension {
                     .toArray(CompletableFuture[]::new));
         }
         return finished;
+    }
+
+    /** Whether the program has been told to finish, which cannot be undone. */
+    synchronized boolean isFinishing() {
+        return finished != null;
     }
 
     private static void onNewThread(Runnable task) {

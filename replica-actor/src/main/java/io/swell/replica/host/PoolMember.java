@@ -26,6 +26,7 @@ final class PoolMember {
         this.settings = settings;
         this.inventory = inventory;
         this.ownWork = ownWork;
+        this.sealed = ownWork.isFinishing(); // a sealed node that has rejoined
     }
 
     boolean hasPool() {

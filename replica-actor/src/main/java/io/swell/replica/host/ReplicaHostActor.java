@@ -68,6 +68,12 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     public record Leave(Duration limit, ActorRef<Done> replyTo) implements HostCommand.Local {}
 
     /**
+     * Follows {@link Leave} if the JVM outlives this actor system. The host interrupts and stops all replicas, so that they release their
+     * resources while the system still runs.
+     */
+    public record Abort(ActorRef<Done> replyTo) implements HostCommand.Local {}
+
+    /**
      * Published on the event stream: the host is empty and stays so, and its node is about to be removed.
      *
      * @param staysReady whether the node takes calls for now, since its platform's rollout waits for it
@@ -192,6 +198,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(CallsInTransit.class, this::onCallsInTransit)
                 .onMessageEquals(Tick.CALLS_HAVE_STOPPED, this::onCallsHaveStopped)
                 .onMessage(Leave.class, this::onLeave)
+                .onMessage(Abort.class, this::onAbort)
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
                 .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
@@ -512,6 +519,18 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             timers.startSingleTimer(Tick.LIMIT_PASSED, order.limit());
             inventory.all().stream().filter(HostedEntry::drainsWithoutDeadline).forEach(this::drain);
             reports.changed();
+        }
+        return answerIfLeft();
+    }
+
+    private Behavior<HostCommand> onAbort(Abort order) {
+        departure.begin(order.replyTo());
+        timers.cancel(Tick.LIMIT_PASSED);
+        for (HostedEntry entry : List.copyOf(inventory.all())) {
+            if (!entry.isStopping()) {
+                entry.interrupt();
+            }
+            stop(entry);
         }
         return answerIfLeft();
     }

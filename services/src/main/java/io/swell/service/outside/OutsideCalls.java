@@ -5,6 +5,7 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.service.client.KnownServices;
 import io.swell.shared.json.PayloadJson;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.JsonDescription;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 public final class OutsideCalls implements AutoCloseable {
 
     private final DeploymentHandle<Object, Object> handle;
-    private final ActorSystem<?> system;
+    private final LastingNode node;
     private final KnownServices services;
     private final String handlerClass;
     private final JsonRoutes routes;
@@ -33,7 +34,7 @@ public final class OutsideCalls implements AutoCloseable {
             KnownServices services,
             String handlerClass) {
         this.handle = handle;
-        this.system = system;
+        this.node = LastingNode.get(system);
         this.services = services;
         this.handlerClass = handlerClass;
         this.routes = new JsonRoutes(() -> services.of(handle.deployment(), handlerClass), PayloadJson.get(system));
@@ -67,7 +68,7 @@ public final class OutsideCalls implements AutoCloseable {
         if (response instanceof StreamCall.Opened opened) {
             routes.learn(method, opened.routing());
             BinaryKind kind = opened.routing() == null ? null : opened.routing().elements();
-            return new JsonStream(handle, system, call, Objects.requireNonNullElse(kind, BinaryKind.NONE));
+            return new JsonStream(handle, node.system(), call, Objects.requireNonNullElse(kind, BinaryKind.NONE));
         }
         if (!(response instanceof JsonCall.Reply reply)) {
             return new OutsideReply.WrongInput(400, "the deployment does not answer in JSON");
@@ -94,7 +95,8 @@ public final class OutsideCalls implements AutoCloseable {
      * @return empty if the handler declares no types
      */
     public CompletionStage<Optional<JsonDescription>> schemas(Duration timeout) {
-        Optional<JsonDescription> own = services.inJson(handle.deployment(), handlerClass, PayloadJson.get(system));
+        Optional<JsonDescription> own =
+                services.inJson(handle.deployment(), handlerClass, PayloadJson.get(node.system()));
         return own.isPresent()
                 ? CompletableFuture.completedFuture(own)
                 : handle.call(CallOptions.idempotent().withTimeout(timeout), JsonCall.DESCRIPTION)

@@ -56,7 +56,7 @@ public final class OpenRequests<R> {
     public record Totals(
             double insideSeconds, double runningSeconds, double queuedSeconds, long ended, long late, int streams) {}
 
-    private final LoadMeter meter;
+    private LoadMeter meter;
     private final LongSupplier nanoTime;
     private final Runnable reportSoon;
 
@@ -190,6 +190,14 @@ public final class OpenRequests<R> {
         long arrived = Math.max(0, begun + unseen.before() - arrivals);
         arrivals += arrived;
         meter.holds(nowNanos, queued, running, arrived);
+    }
+
+    /** Counts in a new meter from now on. A new reporter would take the old one's totals for a burst. */
+    public synchronized LoadMeter renewMeter() {
+        long nowNanos = nanoTime.getAsLong();
+        meter = new LoadMeter(nowNanos);
+        count(nowNanos);
+        return meter;
     }
 
     private void integrate(long nowNanos) {

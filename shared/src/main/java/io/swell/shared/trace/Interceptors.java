@@ -3,17 +3,18 @@ package io.swell.shared.trace;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import io.swell.shared.lasting.LastingNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The interceptors of one actor system, by their interface. They are set before its first handle or replica exists. */
+/** The interceptors of one node, by their interface. They are set before its first handle or replica exists. */
 public final class Interceptors implements Extension {
 
     private static final ExtensionId<Interceptors> ID = new ExtensionId<>() {
         @Override
         public Interceptors createExtension(ActorSystem<?> system) {
-            return new Interceptors();
+            return LastingNode.get(system).keep(Interceptors.class, Interceptors::new);
         }
     };
 

@@ -4,6 +4,7 @@ import static io.swell.worker.running.UserCalls.LOG;
 
 import io.swell.shared.input.DurationText;
 import io.swell.shared.input.Failures;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.worker.QueueConsumer;
@@ -32,6 +33,10 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
 
     private final CountDownLatch draining = new CountDownLatch(1);
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+    /** Later than {@code stopped} if the replica was aborted. */
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
     private volatile boolean hasBegun;
     private volatile boolean hasReturned;
     private volatile String problem = "";
@@ -75,6 +80,7 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
 
     private void stopIfDone() {
         if (hasReturned && slots.isEmpty()) {
+            finished.complete(null);
             stopped.complete(null);
         }
     }
@@ -172,7 +178,12 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
     @Override
     public void abort(String why) {
         drain();
-        if (stopped.complete(null) && !slots.isEmpty()) {
+        if (!stopped.complete(null)) {
+            return;
+        }
+        if (LastingNode.get(site.system()).replaces(site.system())) {
+            FormerJobs.get(site.system()).add(finished);
+        } else if (!slots.isEmpty()) {
             LOG.warn(
                     "Unfinished jobs go back to their queue when this process exits. Raise graceful-shutdown-timeout to let them finish. replica={} jobs={} timeout={}",
                     site.replica(),

@@ -36,6 +36,7 @@ import io.swell.shared.codec.ValueCodecs;
 import io.swell.shared.codec.ValueRefusal;
 import io.swell.shared.codec.modules.LibraryModules;
 import io.swell.shared.codec.wire.ValueOutput;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
@@ -66,7 +67,7 @@ import scala.Some;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Encodes requests and responses of one actor system. Types that the application has bound to a serializer of Akka use
+ * Encodes requests and responses of one node. Types that the application has bound to a serializer of Akka use
  * that; all others, such as records and lists of them, are written by {@link ValueCodecs}. Swell's own messages around
  * them are written by Jackson.
  *
@@ -93,7 +94,9 @@ public final class PayloadFormat implements Extension {
     private static final AbstractExtensionId<PayloadFormat> ID = new AbstractExtensionId<>() {
         @Override
         public PayloadFormat createExtension(ExtendedActorSystem system) {
-            return new PayloadFormat(system);
+            return LastingNode.get(system)
+                    .keep(PayloadFormat.class, () -> new PayloadFormat(system))
+                    .movedTo(system);
         }
     };
 
@@ -109,8 +112,8 @@ public final class PayloadFormat implements Extension {
         }
     }
 
-    private final ExtendedActorSystem system;
-    private final Serialization serialization;
+    private volatile ExtendedActorSystem system;
+    private volatile Serialization serialization;
     private final KnownClasses known;
     private final PayloadClasses classes;
     private final ValueCodecs codecs;
@@ -158,6 +161,14 @@ public final class PayloadFormat implements Extension {
         this.copiesLocalValues = config.hasPath(COPY_LOCAL) && config.getBoolean(COPY_LOCAL);
         this.any = declared(Object.class, "a value of a stream");
         this.text = declared(String.class, "an element in JSON");
+    }
+
+    /** Declared types and modules stay, and so do the clients that use them. Only Akka's serializers belong to one system. */
+    private PayloadFormat movedTo(ExtendedActorSystem next) {
+        system = next;
+        serialization = SerializationExtension.get(next);
+        bound.clear();
+        return this;
     }
 
     /** Of an encoded request or response, in bytes. What fits into one frame is always allowed. */

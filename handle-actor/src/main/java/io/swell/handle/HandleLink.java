@@ -1,0 +1,97 @@
+package io.swell.handle;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.HandleCommand;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a {@link DeploymentHandle} its actor: a new one after it has rested, and in each new actor system of its node. Thread-safe. */
+final class HandleLink {
+
+    /** Null if the handle ends with its first system. */
+    private final @Nullable LastingNode node;
+
+    private final Supplier<ActorRef<HandleCommand>> newActor;
+    private volatile ActorSystem<?> system;
+    private volatile @Nullable ActorRef<HandleCommand> actor;
+    private volatile boolean isClosed;
+
+    HandleLink(@Nullable LastingNode node, ActorSystem<?> system, Supplier<ActorRef<HandleCommand>> newActor) {
+        this.node = node;
+        this.system = system;
+        this.newActor = newActor;
+        this.actor = isReplaced(system) ? null : newActor.get();
+    }
+
+    /** Whether the node is between two systems, so that no actor can be started. */
+    boolean isPaused() {
+        return node != null && node.isPaused();
+    }
+
+    /** See {@link LastingNode#resumed}. */
+    CompletableFuture<Void> resumed() {
+        return node == null ? CompletableFuture.completedFuture(null) : node.resumed();
+    }
+
+    boolean isReplaced(ActorSystem<?> used) {
+        return node != null && node.replaces(used);
+    }
+
+    ActorSystem<?> system() {
+        followNode();
+        return system;
+    }
+
+    ActorRef<HandleCommand> actor() {
+        followNode();
+        ActorRef<HandleCommand> running = actor;
+        return running != null ? running : start();
+    }
+
+    private void followNode() {
+        if (node != null && node.replaces(system)) {
+            moveTo(node);
+        }
+    }
+
+    private synchronized void moveTo(LastingNode lasting) {
+        ActorSystem<?> current = lasting.system();
+        if (!current.classicSystem().equals(system.classicSystem())) {
+            actor = null;
+            system = current;
+        }
+    }
+
+    private synchronized ActorRef<HandleCommand> start() {
+        ActorRef<HandleCommand> running = actor;
+        if (running == null) {
+            running = newActor.get();
+            if (isClosed) {
+                running.tell(HandleActor.Close.INSTANCE); // closed during this call, which is still answered
+            } else {
+                actor = running;
+            }
+        }
+        return running;
+    }
+
+    synchronized void rest() {
+        ActorRef<HandleCommand> running = actor;
+        actor = null;
+        if (running != null) {
+            running.tell(HandleActor.Close.INSTANCE);
+        }
+    }
+
+    void close() {
+        isClosed = true;
+        rest();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+}

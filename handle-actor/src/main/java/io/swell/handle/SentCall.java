@@ -1,0 +1,125 @@
+package io.swell.handle;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.HandleCommand.Ticket;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.NotRunning;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one call to the actor of its handle. While the node replaces its actor system, the call waits for the next one, within its
+ * timeout. A call that the old actor had is sent again if no replica had begun it, or if it is idempotent. Thread-safe.
+ */
+final class SentCall {
+
+    /** Creates the message for one actor. */
+    interface Message {
+        HandleCommand.Call create(Duration timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket);
+    }
+
+    /** Added to a call's timeout, so that the handle's own failure arrives first: its message says more. */
+    private static final Duration ASK_MARGIN = Duration.ofSeconds(5);
+
+    private final DeploymentId deployment;
+    private final HandleLink link;
+    private final Message message;
+    private final boolean isIdempotent;
+    private final long deadlineNanos;
+    private final CompletableFuture<RequestOutcome> outcome = new CompletableFuture<>();
+    private volatile @Nullable Runnable canceller;
+    private volatile boolean isCancelled;
+    private volatile boolean hasBegun;
+
+    /** Sends the call. */
+    SentCall(DeploymentId deployment, HandleLink link, Message message, boolean isIdempotent, Duration timeout) {
+        this.deployment = deployment;
+        this.link = link;
+        this.message = message;
+        this.isIdempotent = isIdempotent;
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        send(timeout);
+    }
+
+    /** Fails if the actor does not answer. */
+    CompletionStage<RequestOutcome> outcome() {
+        return outcome;
+    }
+
+    void cancel() {
+        isCancelled = true;
+        Runnable present = canceller;
+        if (present != null) {
+            present.run();
+        }
+    }
+
+    private void send(Duration timeout) {
+        ActorSystem<?> system = link.system();
+        if (link.isReplaced(system)) {
+            sendInNextSystem();
+            return;
+        }
+        ActorRef<HandleCommand> actor = link.actor();
+        Ticket ticket = new Ticket();
+        Duration limit = timeout.plus(ASK_MARGIN);
+        CompletionStage<RequestOutcome> asked =
+                AskPattern.ask(actor, replyTo -> message.create(timeout, replyTo, ticket), limit, system.scheduler());
+        cancelWith(() -> actor.tell(new HandleCommand.Cancel(ticket)));
+        if (link.isReplaced(system)) { // the actor may stop before it reads the call, and the system's timers with it
+            var unused = outcome.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        // Without an executor, Scala's stage would change to a thread of the common pool.
+        asked.whenCompleteAsync((arrived, error) -> answered(system, arrived, error), Runnable::run);
+    }
+
+    private void answered(ActorSystem<?> system, @Nullable RequestOutcome arrived, @Nullable Throwable error) {
+        if (arrived instanceof NotRunning stopped && link.isReplaced(system) && (isIdempotent || !stopped.begun())) {
+            if (stopped.begun()) {
+                hasBegun = true;
+            }
+            sendInNextSystem();
+        } else if (arrived != null) {
+            outcome.complete(arrived);
+        } else {
+            outcome.completeExceptionally(error);
+        }
+    }
+
+    private void sendInNextSystem() {
+        CompletableFuture<Void> resumed = link.resumed();
+        cancelWith(() -> resumed.complete(null));
+        var unused = resumed.completeOnTimeout(null, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .thenRun(this::sendAgain);
+    }
+
+    private void sendAgain() {
+        long leftNanos = deadlineNanos - System.nanoTime();
+        if (isCancelled) {
+            outcome.complete(new RequestOutcome.Cancelled(deployment, hasBegun));
+        } else if (leftNanos <= 0) {
+            outcome.complete(new NotRunning(
+                    deployment, "this node did not rejoin the cluster within the call's timeout", hasBegun));
+        } else {
+            try {
+                send(Duration.ofNanos(leftNanos));
+            } catch (RuntimeException noSystem) {
+                outcome.completeExceptionally(noSystem);
+            }
+        }
+    }
+
+    private void cancelWith(Runnable next) {
+        canceller = next;
+        if (isCancelled) {
+            next.run();
+        }
+    }
+}
