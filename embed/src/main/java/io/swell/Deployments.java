@@ -1,14 +1,10 @@
 package io.swell;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
-import io.swell.node.management.ControllerClient;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ChangeAnswer;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -25,10 +21,10 @@ public final class Deployments {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
-    private final ControllerClient controller;
+    private final ControllerLine line;
 
-    Deployments(ActorSystem<?> system, ActorRef<ControllerCommand> controller) {
-        this.controller = new ControllerClient(system, controller, ANSWER_LIMIT);
+    Deployments(ControllerLine line) {
+        this.line = line;
     }
 
     /**
@@ -59,10 +55,11 @@ public final class Deployments {
     }
 
     private CompletionStage<Long> change(DeploymentId deployment, String configuration, long version) {
-        return controller
-                .repeatWhile(
-                        answer -> answer.outcome() == ChangeAnswer.Outcome.NOT_YET,
-                        () -> controller.change(deployment, configuration, version, false, 0, Duration.ZERO))
+        return line.ask(
+                        ANSWER_LIMIT,
+                        controller -> controller.repeatWhile(
+                                answer -> answer.outcome() == ChangeAnswer.Outcome.NOT_YET,
+                                () -> controller.change(deployment, configuration, version, false, 0, Duration.ZERO)))
                 .thenApply(Deployments::versionOf);
     }
 

@@ -9,6 +9,7 @@ import io.swell.handle.CallInterceptor;
 import io.swell.node.Joining;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
+import io.swell.node.Rejoining;
 import io.swell.node.SystemEnd;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
@@ -35,6 +36,7 @@ import io.swell.worker.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +72,9 @@ public final class NodeBuilder {
     private final Optional<ActorSystem<?>> given;
 
     private final Config config;
-    private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> handlers = new LinkedHashMap<>();
+    private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> workers = new LinkedHashMap<>();
+    private final Map<DeploymentId, RequestHandlerFactory> handlers = new LinkedHashMap<>();
+    private final Set<DeploymentId> registered = new LinkedHashSet<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
     private final List<CallInterceptor> callInterceptors = new ArrayList<>();
     private final List<RequestInterceptor> requestInterceptors = new ArrayList<>();
@@ -102,7 +106,7 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder handler(String deployment, RequestHandlerFactory factory) {
-        return add(deployment, system -> factory);
+        return add(handlers, deployment, factory);
     }
 
     /**
@@ -124,7 +128,8 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder worker(String deployment, QueueWorker.Factory factory) {
-        return add(deployment, system -> QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
+        return add(
+                workers, deployment, system -> QueueWorkers.get(system).worker(new DeploymentId(deployment), factory));
     }
 
     /**
@@ -134,25 +139,28 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder consumer(String deployment, QueueConsumer consumer) {
-        return add(deployment, system -> QueueWorkers.get(system).consumer(new DeploymentId(deployment), consumer));
+        return add(workers, deployment, system -> QueueWorkers.get(system)
+                .consumer(new DeploymentId(deployment), consumer));
     }
 
-    private NodeBuilder add(String deployment, Function<ActorSystem<?>, RequestHandlerFactory> factory) {
-        if (handlers.putIfAbsent(new DeploymentId(deployment), factory) != null) {
+    private <F> NodeBuilder add(Map<DeploymentId, F> factories, String deployment, F factory) {
+        DeploymentId id = new DeploymentId(deployment);
+        if (!registered.add(id)) {
             throw new IllegalArgumentException("a handler for " + deployment + " has already been given");
         }
+        factories.put(id, factory);
         return awaitingStart();
     }
 
     private NodeBuilder awaitingStart() {
-        if (handlers.size() + callInterceptors.size() + requestInterceptors.size() == 1) {
+        if (registered.size() + callInterceptors.size() + requestInterceptors.size() == 1) {
             given.ifPresent(this::awaitStart);
         }
         return this;
     }
 
     private void awaitStart(ActorSystem<?> system) {
-        Swell.awaitStart(system, true);
+        Registrations.get(system).awaitStart(true);
         system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
     }
 
@@ -178,7 +186,7 @@ public final class NodeBuilder {
 
     /**
      * Registers the metrics of this process, which docs/reference/metrics.md lists, in a registry of the program. They are removed when the
-     * actor system ends.
+     * node ends.
      */
     public NodeBuilder metrics(MeterRegistry registry) {
         registries.add(registry);
@@ -265,11 +273,12 @@ public final class NodeBuilder {
         startCalled = true;
         if (given.isEmpty()) {
             requireDeployments();
-            return startInOwnSystem(NodeMain.createSystem(Joining.systemName(config), LonePorts.choose(config)));
+            return startInOwnSystem(Rejoining.createSystem(
+                    Joining.systemName(config), LonePorts.choose(config), NodeBuilder::startSwell));
         }
         ActorSystem<?> system = given.get();
         Swell.requireNotStarted(system);
-        Swell.awaitStart(system, false);
+        Registrations.get(system).awaitStart(false);
         return endsGivenSystem ? startInOwnSystem(system) : startInProgramsSystem(system);
     }
 
@@ -300,10 +309,8 @@ public final class NodeBuilder {
         }
         modules.forEach(PayloadFormat.get(system)::register);
         jsonCustomizers.forEach(JsonMappers.get(system)::customize);
-        Map<DeploymentId, RequestHandlerFactory> factories = new LinkedHashMap<>();
-        handlers.forEach((deployment, factory) -> factories.put(deployment, factory.apply(system)));
         List<Class<?>> services = new ArrayList<>(checkedServices);
-        for (RequestHandlerFactory factory : factories.values()) {
+        for (RequestHandlerFactory factory : handlers.values()) {
             if (factory instanceof ServiceHandlers<?> service) {
                 services.add(service.description().type());
             }
@@ -314,10 +321,18 @@ public final class NodeBuilder {
         Interceptors.get(system).set(ExceptionPolicy.class, exceptionPolicies);
         Interceptors.get(system).set(CallInterceptor.class, callInterceptors);
         Interceptors.get(system).set(RequestInterceptor.class, requestInterceptors);
-        Swell swell = Swell.start(system, registered -> {
-            factories.forEach(registered::register);
-            registerMetrics(system);
-        });
+        NodeHealth.get(system).hasProgram();
+        // Before Swell starts, since replicas may be ordered as soon as it runs.
+        Registrations registrations = Registrations.get(system);
+        handlers.forEach(registrations.handlers()::register);
+        workers.forEach((deployment, factory) ->
+                registrations.inEachSystem(each -> registrations.handlers().register(deployment, factory.apply(each))));
+        registerMetrics(system);
+        return startSwell(system);
+    }
+
+    private static Swell startSwell(ActorSystem<?> system) {
+        Swell swell = Swell.get(system);
         Joining.loopbackNode(system);
         return swell;
     }
@@ -344,7 +359,7 @@ public final class NodeBuilder {
         Set<String> declared = SwellSettings.fromConfig(config).deployments().stream()
                 .map(it -> it.id().name())
                 .collect(Collectors.toSet());
-        List<ConfigProblem> missing = handlers.keySet().stream()
+        List<ConfigProblem> missing = registered.stream()
                 .filter(id -> !declared.contains(id.name()))
                 .map(id -> new ConfigProblem(
                         "swell.deployments." + id,

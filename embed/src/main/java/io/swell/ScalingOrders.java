@@ -1,10 +1,7 @@
 package io.swell;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import io.swell.node.management.ControllerClient;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.OrderNodes.Action;
 import io.swell.shared.protocol.OrderAnswer;
 import io.swell.shared.protocol.PoolAnswer;
@@ -12,9 +9,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Lets a program override a deployment's autoscaler, or roll and drain the nodes of a pool. An order for a deployment holds until its
@@ -32,13 +29,11 @@ public final class ScalingOrders {
 
     private static final Duration CONTROLLER_LIMIT = Duration.ofSeconds(30);
 
-    private final ControllerClient controller;
-    private final ControllerClient patient;
+    private final ControllerLine line;
     private CompletionStage<?> lastOrder = CompletableFuture.completedFuture(null);
 
-    ScalingOrders(ActorSystem<?> system, ActorRef<ControllerCommand> controller) {
-        this.controller = new ControllerClient(system, controller, ANSWER_LIMIT);
-        this.patient = new ControllerClient(system, controller, CONTROLLER_LIMIT);
+    ScalingOrders(ControllerLine line) {
+        this.line = line;
     }
 
     /**
@@ -47,12 +42,12 @@ public final class ScalingOrders {
      * @param duration for how long, from 1s to 366d; empty until it is resumed
      */
     public CompletionStage<Integer> pause(String deployment, Optional<Duration> duration) {
-        return give(deployment, id -> controller.pause(id, duration));
+        return give(deployment, (controller, id) -> controller.pause(id, duration));
     }
 
     /** Ends a manual order. Decisions continue from the present replicas, and delays start over. */
     public CompletionStage<Integer> resume(String deployment) {
-        return give(deployment, controller::resume);
+        return give(deployment, ControllerClient::resume);
     }
 
     /**
@@ -62,7 +57,7 @@ public final class ScalingOrders {
      * @param duration for how long, from 1s to 366d; empty until it is resumed
      */
     public CompletionStage<Integer> scale(String deployment, int replicas, Optional<Duration> duration) {
-        return give(deployment, id -> controller.scale(id, replicas, duration));
+        return give(deployment, (controller, id) -> controller.scale(id, replicas, duration));
     }
 
     /**
@@ -93,9 +88,9 @@ public final class ScalingOrders {
 
     private CompletionStage<Void> give(Action action, String name) {
         return inTurn(
-                        patient.hosts(),
+                        line.ask(CONTROLLER_LIMIT, ControllerClient::hosts),
                         answer -> answer.result() == PoolAnswer.Result.NOT_YET,
-                        () -> controller.orderNodes(action, name))
+                        controller -> controller.orderNodes(action, name))
                 .thenAccept(answer -> {
                     if (answer.result() != PoolAnswer.Result.DONE) {
                         throw new IllegalArgumentException(answer.objection());
@@ -104,22 +99,24 @@ public final class ScalingOrders {
     }
 
     private CompletionStage<Integer> give(
-            String deployment, Function<DeploymentId, CompletionStage<OrderAnswer>> order) {
+            String deployment, BiFunction<ControllerClient, DeploymentId, CompletionStage<OrderAnswer>> order) {
         DeploymentId id = new DeploymentId(deployment);
         return inTurn(
-                        patient.deployment(id),
+                        line.ask(CONTROLLER_LIMIT, patient -> patient.deployment(id)),
                         answer -> answer.outcome() == OrderAnswer.Outcome.NOT_YET,
-                        () -> order.apply(id))
+                        controller -> order.apply(controller, id))
                 .thenApply(ScalingOrders::targetOf);
     }
 
     /** An order without an answer is not repeated, so a question finds the controller first. */
     private synchronized <T> CompletionStage<T> inTurn(
-            CompletionStage<?> found, Predicate<T> isTooEarly, Supplier<CompletionStage<T>> order) {
+            CompletionStage<?> found, Predicate<T> isTooEarly, Function<ControllerClient, CompletionStage<T>> order) {
         CompletionStage<T> answer = lastOrder
                 .handle((result, failure) -> true)
                 .thenCompose(earlierEnded -> found)
-                .thenCompose(status -> patient.repeatWhile(isTooEarly, order));
+                .thenCompose(status -> line.ask(
+                        CONTROLLER_LIMIT,
+                        patient -> patient.repeatWhile(isTooEarly, () -> line.ask(ANSWER_LIMIT, order))));
         lastOrder = answer;
         return answer;
     }

@@ -12,9 +12,9 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.Libraries;
 import io.swell.node.ProcessParts;
+import io.swell.node.Rejoining;
 import io.swell.node.SystemEnd;
 import io.swell.node.health.NodeHealth;
-import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.providers.ProcessPools;
@@ -22,7 +22,6 @@ import io.swell.node.remoting.LateTermination;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
-import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.server.ServerLoad;
 import io.swell.service.ServiceDescription;
@@ -34,6 +33,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
@@ -46,10 +46,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +57,9 @@ import org.slf4j.LoggerFactory;
  * A node of Swell, started with {@link #node()}. It runs in an actor system that is an Akka Cluster node: one per system, found
  * with {@link #get}. What it does depends on its roles: {@code handle} (its handles report), {@code replica} (it may run replicas), {@code
  * controller} (it may host the controller).
+ *
+ * <p>If the cluster removes a node whose system Swell has made, the node starts a new system and joins again. This object, and the
+ * clients, handles and servers that it has returned, stay valid. But see {@link #system}.
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
 public final class Swell implements Extension, AutoCloseable {
@@ -66,40 +69,49 @@ public final class Swell implements Extension, AutoCloseable {
     private static final ExtensionId<Swell> ID = new ExtensionId<>() {
         @Override
         public Swell createExtension(ActorSystem<?> system) {
-            return new Swell(system, SwellSettings.fromConfig(system.settings().config()));
+            LastingNode node = LastingNode.get(system);
+            Swell swell = node.keep(Swell.class, () -> new Swell(system));
+            if (node.isPaused()) {
+                swell.moveTo(system);
+            }
+            swell.parts.startHttp(swell);
+            return swell;
         }
     };
 
-    /** The handlers registered in code: an extension of its own, so that they can be registered before Swell starts. */
-    private record Handlers(HandlerFactories factories, AtomicBoolean awaitStart) implements Extension {
-
-        static final ExtensionId<Handlers> ID = new ExtensionId<>() {
-            @Override
-            public Handlers createExtension(ActorSystem<?> system) {
-                return new Handlers(ProcessParts.handlersOf(system), new AtomicBoolean());
-            }
-        };
-    }
-
-    private final ActorSystem<?> system;
+    private final LastingNode node;
+    private final Rejoining rejoining;
     private final SwellSettings settings;
-    private final ProcessParts parts;
+    private final ControllerLine line;
     private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
+    private volatile ProcessParts parts;
     private volatile boolean ownsSystem;
 
-    private Swell(ActorSystem<?> system, SwellSettings settings) {
-        this.system = system;
-        this.settings = settings;
+    private Swell(ActorSystem<?> system) {
+        this.settings = SwellSettings.fromConfig(system.settings().config());
+        this.node = LastingNode.get(system);
+        this.rejoining = Rejoining.get(system);
         Libraries.requireWorking(system);
-        system.registerExtension(ClusterFormation.getInstance());
-        this.parts = ProcessParts.start(
-                system, settings, system.registerExtension(Handlers.ID).factories());
-        this.orders = new ScalingOrders(system, parts.controller());
+        this.parts = startParts(system);
+        this.line = new ControllerLine(node, this::controller);
+        this.orders = new ScalingOrders(line);
         this.services = parts.services();
+        node.ended().thenRun(line::systemEnded);
         LateTermination.warn(system.settings().config());
-        parts.startHttp(this);
+    }
+
+    private ProcessParts startParts(ActorSystem<?> system) {
+        system.registerExtension(ClusterFormation.getInstance());
+        return ProcessParts.start(system, settings, Registrations.get(system).handlers());
+    }
+
+    private void moveTo(ActorSystem<?> next) {
+        line.systemEnded();
+        PayloadFormat.get(next); // moves the format, which existing clients use
+        Registrations.get(next).repeatIn(next);
+        parts = startParts(next);
     }
 
     /**
@@ -136,17 +148,6 @@ public final class Swell implements Extension, AutoCloseable {
         }
     }
 
-    /** Remembers whether the program has given handlers that only {@link NodeBuilder#start} registers. */
-    static void awaitStart(ActorSystem<?> system, boolean isAwaited) {
-        system.registerExtension(Handlers.ID).awaitStart().set(isAwaited);
-    }
-
-    /** Starts Swell after the handlers are registered: replicas may be ordered as soon as it runs. */
-    static Swell start(ActorSystem<?> system, Consumer<HandlerFactories> registration) {
-        registration.accept(system.registerExtension(Handlers.ID).factories());
-        return system.registerExtension(ID);
-    }
-
     /**
      * Swell in this system, started on the first call.
      *
@@ -155,8 +156,7 @@ public final class Swell implements Extension, AutoCloseable {
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell} is wrong; names all problems
      */
     public static Swell get(ActorSystem<?> system) {
-        if (!system.hasExtension(ID)
-                && system.registerExtension(Handlers.ID).awaitStart().get()) {
+        if (!system.hasExtension(ID) && Registrations.get(system).awaitsStart()) {
             throw new IllegalStateException(
                     "start() was not called: end Swell.node(system).handler(…) with .start() before Swell.get is called");
         }
@@ -164,7 +164,7 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     /**
-     * Creates a handle, through which the program calls a deployment. It exists until it is closed or the system ends; one is
+     * Creates a handle, through which the program calls a deployment. It exists until it is closed or the node ends; one is
      * enough for a program. A handle that the code of a replica creates ends with the replica.
      *
      * @param deployment its name; it may be deployed later
@@ -187,10 +187,10 @@ public final class Swell implements Extension, AutoCloseable {
         DeploymentHandle<Req, Res> handle = new DeploymentHandle<>(
                 id,
                 () -> parts.spawnHandle(id),
-                system,
+                node,
                 responseType.rawClass(),
                 settings.handle().requestTimeout());
-        PayloadFormat format = PayloadFormat.get(system);
+        PayloadFormat format = PayloadFormat.get(node.system());
         format.declare(requestType.type());
         format.declare(responseType.type());
         if (responseType.type() instanceof Class<?> raw && raw.getTypeParameters().length > 0) {
@@ -204,7 +204,8 @@ public final class Swell implements Extension, AutoCloseable {
     /** A call with a raw type may work as long as its replica is in this process, so the program is told now. */
     private void declareTypeArguments(DeploymentId deployment, Class<?> raw) {
         if (withRawTypes.add(deployment)
-                && !parts.handlers().declareTypes(deployment, handlerClassOf(deployment), PayloadFormat.get(system))) {
+                && !parts.handlers()
+                        .declareTypes(deployment, handlerClassOf(deployment), PayloadFormat.get(node.system()))) {
             LOG.info(
                     "A handle's response type has no type arguments, so answers from other nodes fail unless Swell.accept names"
                             + " their classes; use a TypeRef. deployment={} type={}",
@@ -226,7 +227,7 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public <S> S client(String deployment, Class<S> service) {
         ServiceDescription<S> description = ServiceDescription.of(service);
-        ServiceFormat format = new ServiceFormat(description, system);
+        ServiceFormat format = new ServiceFormat(description, node.system());
         services.noteClient(new DeploymentId(deployment), description);
         DeploymentHandle<Object, Object> handle = handle(deployment, Object.class, Object.class);
         return service.cast(new ServiceClient(service, format, handle, CallOptions.defaults()).newProxy());
@@ -234,8 +235,8 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** Creates a client that calls a service or a handler with JSON. It lives as long as a {@linkplain #handle handle}. */
     public JsonClient jsonClient(String deployment) {
-        OutsideCalls calls = parts.outsideCalls(new DeploymentId(deployment));
-        return new JsonClient(calls);
+        DeploymentHandle<Object, Object> handle = handle(deployment, Object.class, Object.class);
+        return new JsonClient(new OutsideCalls(handle, node.system(), services, handlerClassOf(handle.deployment())));
     }
 
     /**
@@ -253,7 +254,7 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public void accept(Class<?>... messageClasses) {
         for (Class<?> type : messageClasses) {
-            PayloadFormat.get(system).codecs().accept(type);
+            PayloadFormat.get(node.system()).codecs().accept(type);
         }
     }
 
@@ -279,11 +280,9 @@ public final class Swell implements Extension, AutoCloseable {
      * @throws IllegalArgumentException if the deployment already has a worker or target in this process
      */
     public void scale(String deployment, ScaleTarget target, Callable<? extends Number> backlog) {
-        QueueWorkers.get(system)
-                .target(
-                        new DeploymentId(deployment),
-                        target,
-                        () -> Backlog.of(backlog.call().longValue()));
+        DeploymentId id = new DeploymentId(deployment);
+        Registrations.get(node.system()).inEachSystem(system -> QueueWorkers.get(system)
+                .target(id, target, () -> Backlog.of(backlog.call().longValue())));
     }
 
     /**
@@ -303,12 +302,12 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** The state of all deployments and processes; fails if the controller does not send all of it in time. */
     public CompletionStage<ClusterStatus> status(Duration timeout) {
-        return new ControllerClient(system, controller(), timeout).status(Integer.MAX_VALUE);
+        return line.ask(timeout, controller -> controller.status(Integer.MAX_VALUE));
     }
 
     /** Whether this node works and is ready, as {@code /alive} and {@code /ready} of its endpoint say. It asks no other node. */
     public NodeCondition condition() {
-        NodeHealth health = NodeHealth.get(system);
+        NodeHealth health = NodeHealth.get(node.system());
         return new NodeCondition(health.whyNotAlive(), health.whyNotReady());
     }
 
@@ -329,7 +328,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** Adds, changes and removes deployments while the cluster runs. */
     public Deployments deployments() {
-        return new Deployments(system, controller());
+        return new Deployments(line);
     }
 
     /**
@@ -358,7 +357,7 @@ public final class Swell implements Extension, AutoCloseable {
      * process leaves. The system's coordinated shutdown calls it; a program rarely does.
      */
     public CompletionStage<Done> leave(Duration limit) {
-        return parts.leave(limit);
+        return leaving(last -> last.leave(limit));
     }
 
     /**
@@ -367,12 +366,34 @@ public final class Swell implements Extension, AutoCloseable {
      * Outside pools it does nothing. The starter for Spring Boot calls it.
      */
     public CompletionStage<Done> beginLeaving() {
-        return parts.beginLeaving();
+        return leaving(ProcessParts::beginLeaving);
     }
 
-    /** The actor system in which this node runs. */
+    private CompletionStage<Done> leaving(Function<ProcessParts, CompletionStage<Done>> step) {
+        rejoining.leave();
+        CompletableFuture<Done> ended = node.ended().toCompletableFuture().thenApply(any -> Done.getInstance());
+        return node.resumed()
+                .thenCompose(resumed -> SystemEnd.hasCome(node.system())
+                        ? ended
+                        : ended.applyToEither(step.apply(parts), done -> done));
+    }
+
+    /**
+     * The actor system in which this node runs, for the program's own actors, streams and timers. Those could not move to a new system. So
+     * after this call, <b>the JVM exits</b> if the cluster removes the node. While the node is between two systems, this waits for the next.
+     */
     public ActorSystem<?> system() {
-        return system;
+        rejoining.forbid("the program has called Swell.system()");
+        node.resumed().join();
+        return node.system();
+    }
+
+    /**
+     * The actor system that this node has now, for a look at its settings or its cluster. It ends when the node rejoins, with everything
+     * that runs in it, so do not keep it.
+     */
+    public ActorSystem<?> currentSystem() {
+        return node.system();
     }
 
     void ownSystem() {
@@ -385,6 +406,12 @@ public final class Swell implements Extension, AutoCloseable {
      */
     @Override
     public void close() {
+        rejoining.leave();
+        node.resumed().join();
+        if (node.ended().toCompletableFuture().isDone()) {
+            return; // also if a removed system hangs
+        }
+        ActorSystem<?> system = node.system();
         if (ownsSystem) {
             SystemEnd.terminate(system);
         } else if (!SystemEnd.hasCome(system)) {

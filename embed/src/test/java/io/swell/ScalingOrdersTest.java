@@ -3,7 +3,9 @@ package io.swell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DeploymentAnswer;
 import io.swell.shared.protocol.OrderAnswer;
@@ -29,10 +31,11 @@ class ScalingOrdersTest {
 
     @Test
     void ordersWaitInTurnForAControllerThatHasJustBegun() {
-        ScalingOrders orders = new ScalingOrders(kit.system(), kit.spawn(Behaviors.receiveMessage(command -> {
+        ActorRef<ControllerCommand> controller = kit.spawn(Behaviors.receiveMessage(command -> {
             refuseTwice(command);
             return Behaviors.same();
-        })));
+        }));
+        ScalingOrders orders = new ScalingOrders(new ControllerLine(LastingNode.get(kit.system()), () -> controller));
 
         CompletionStage<Integer> first = orders.scale("shop", 3, Optional.empty());
         CompletionStage<Integer> second = orders.scale("shop", 1, Optional.empty());

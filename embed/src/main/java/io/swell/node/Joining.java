@@ -109,16 +109,15 @@ public final class Joining {
     }
 
     /**
-     * Ends a node that a quarantine keeps from joining, so that its supervisor restarts it. Akka quarantines a connection if its handshake
-     * times out just as the other node starts, and only a new process ends that.
+     * Treats a node that a quarantine keeps from joining as removed. Akka quarantines a connection if its handshake
+     * times out just as the other node starts, and only a new actor system ends that.
      */
-    static void exitIfQuarantined(ActorSystem<?> system) {
+    static void giveUpIfQuarantined(ActorSystem<?> system) {
         Runnable check = () -> {
             Cluster cluster = Cluster.get(system);
             if (!cluster.isTerminated() && isOutside(cluster)) {
-                LOG.warn(
-                        "This node exits, since Akka has quarantined its connection to another node before it could join.");
-                CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+                LOG.warn("This node stops trying to join, since Akka has quarantined its connection to another node.");
+                CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
             }
         };
         ActorRef watch = Adapter.toClassic(system.systemActorOf(

@@ -85,12 +85,27 @@ public final class NodeMain {
      */
     public static ActorSystem<Void> start(Config config) {
         ActorSystem<Void> system = createSystem(SYSTEM_NAME, config);
+        startIn(system);
+        return system;
+    }
+
+    /**
+     * Starts such a node without giving its actor system away, so that it rejoins after a removal.
+     *
+     * @hidden programs use {@link Swell#node()}
+     */
+    public static Rejoining startRejoining(String name, Config config) {
+        ActorSystem<Void> system = Rejoining.createSystem(name, config, NodeMain::startIn);
+        startIn(system);
+        return Rejoining.get(system);
+    }
+
+    private static void startIn(ActorSystem<?> system) {
         Swell.get(system);
-        if (Joining.isToJoinItself(config)) {
+        if (Joining.isToJoinItself(system.settings().config())) {
             Cluster cluster = Cluster.get(system);
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
         }
-        return system;
     }
 
     /**

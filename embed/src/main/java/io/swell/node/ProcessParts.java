@@ -53,6 +53,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.probes.NodeProbes;
@@ -64,6 +65,7 @@ import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
+import io.swell.worker.running.FormerJobs;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +100,9 @@ public final class ProcessParts implements HandleRegistry {
      */
     private static final Duration IF_REMOVED = Duration.ofSeconds(1);
 
+    /** For aborted replicas to run their {@code stop}. */
+    private static final Duration ABORT_LIMIT = Duration.ofSeconds(10);
+
     private final ActorSystem<?> system;
     private final SwellSettings settings;
     private final HandlerFactories handlers;
@@ -117,7 +122,7 @@ public final class ProcessParts implements HandleRegistry {
     private volatile Optional<HttpEndpoint> http = Optional.empty();
     private final TransitCalls transit;
     private final Servers servers;
-    private final Servers.Links serverLinks;
+
     private final Optional<ActorRef<HandOverActor.Command>> handOver;
     private final Duration leavingLimit;
     private final Duration jobLimit;
@@ -146,7 +151,7 @@ public final class ProcessParts implements HandleRegistry {
         SampleCall.runInBackground(system);
         Joining.warnIfOutside(system);
         if (SwellDowningProvider.isConfigured(config)) {
-            Joining.exitIfQuarantined(system);
+            Joining.giveUpIfQuarantined(system);
         }
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);
@@ -154,7 +159,12 @@ public final class ProcessParts implements HandleRegistry {
         if (parts.host.isPresent()) {
             time.log(config);
         }
-        shutdown.addTask(phase, "swell-leave", () -> wasRemoved(shutdown) ? parts.leave(IF_REMOVED) : parts.leave());
+        shutdown.addTask(phase, "swell-leave", () -> {
+            if (LastingNode.get(system).replaces(system)) {
+                return parts.makeWay();
+            }
+            return wasRemoved(shutdown) ? parts.leave(IF_REMOVED) : parts.leave();
+        });
         return parts;
     }
 
@@ -191,14 +201,14 @@ public final class ProcessParts implements HandleRegistry {
         this.system = system;
         this.settings = settings;
         this.handlers = handlers;
-        this.services = new KnownServices(handlers);
+        this.services = LastingNode.get(system).keep(KnownServices.class, () -> new KnownServices(handlers));
         this.leavingLimit = time.forReplicas();
         this.jobLimit = time.forJobs();
         this.metrics = NodeMetrics.get(system);
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
-        this.servers = new Servers(system, settings, handlers);
+        this.servers = LastingNode.get(system).keep(Servers.class, () -> new Servers(system, settings, handlers));
         ProcessPools.connect(system, handlers.registered());
         this.controller = ControllerSingleton.init(system, settings);
         AtomicReference<@Nullable ActorRef<PusherCommand>> laterPusher = new AtomicReference<>();
@@ -241,7 +251,7 @@ public final class ProcessParts implements HandleRegistry {
         host.ifPresent(ref -> needed.put(ref, "replica host"));
         host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(
                 new ProcessGauge(), stateFolder(system.settings().config()))));
-        NodeHealth.get(system).needs(needed);
+        NodeHealth.get(system).needs(system, needed);
         this.transit = new TransitCalls(
                 system, pusher, age -> http.map(it -> it.openFor(age)).orElse(0));
         host.filter(ref -> isInPool())
@@ -251,7 +261,7 @@ public final class ProcessParts implements HandleRegistry {
                 : Optional.empty();
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
-        this.serverLinks = new Servers.Links(process, controller, pusher, directory, this);
+        servers.connect(new Servers.Links(system, process, controller, pusher, directory, this));
         QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
@@ -284,7 +294,7 @@ public final class ProcessParts implements HandleRegistry {
 
     /** The load of the program's server; without a deployment it is only drained. */
     public ServerLoad server(Optional<DeploymentId> deployment) {
-        return deployment.map(id -> servers.of(id, serverLinks)).orElseGet(servers::withoutDeployment);
+        return deployment.map(servers::of).orElseGet(servers::withoutDeployment);
     }
 
     public HandlerFactories handlers() {
@@ -304,7 +314,7 @@ public final class ProcessParts implements HandleRegistry {
                 .orElse("");
     }
 
-    /** A new client with a handle of its own. */
+    /** A new client with a handle of its own, which ends with this system. */
     public OutsideCalls outsideCalls(DeploymentId deployment) {
         DeploymentHandle<Object, Object> handle = new DeploymentHandle<>(
                 deployment,
@@ -364,6 +374,21 @@ public final class ProcessParts implements HandleRegistry {
         requests.happened(deployment, event);
     }
 
+    /**
+     * Stops the replicas of a node that rejoins. The program's servers and own work go on, and its waiting calls move to the next system.
+     */
+    private CompletionStage<Done> makeWay() {
+        QueueWorkers.get(system).leave();
+        return drainHttp(IF_REMOVED)
+                .thenCombine(leaveHost(IF_REMOVED), (done, also) -> done)
+                .exceptionally(late -> Done.getInstance())
+                .thenCompose(drained -> host.map(ref -> AskPattern.<HostCommand, Done>ask(
+                                ref, ReplicaHostActor.Abort::new, ABORT_LIMIT, system.scheduler()))
+                        .orElse(DONE))
+                .exceptionally(late -> Done.getInstance())
+                .thenCompose(stopped -> finishRecording());
+    }
+
     /** Leaves within the configured time. The program and the system's shutdown may both ask for it. */
     public synchronized CompletionStage<Done> leave() {
         if (left == null) {
@@ -382,7 +407,10 @@ public final class ProcessParts implements HandleRegistry {
     /** On a node of a pool, the program's own work has as long as the jobs of replicas, counted from the first call. */
     private synchronized CompletionStage<Done> finishOwnWork(Duration limit) {
         if (ownWorkEnded == null) {
-            ownWorkEnded = isInPool() ? OwnWork.get(system).finish().thenApply(ended -> Done.getInstance()) : DONE;
+            ownWorkEnded = (isInPool()
+                            ? OwnWork.get(system).finish()
+                            : FormerJobs.get(system).finished())
+                    .thenApply(ended -> Done.getInstance());
         }
         return ownWorkEnded
                 .toCompletableFuture()

@@ -46,13 +46,10 @@ final class RunNodeCommand extends Subcommand {
     @SuppressWarnings("unused") // acts when picocli reads the flag
     private UserClasses classes = new UserClasses();
 
-    /** Runs until the actor system has ended. After SIGTERM the JVM ends with it. */
+    /** Runs until the node has ended. After SIGTERM the JVM ends with it. */
     @Override
-    public Integer call() {
-        NodeMain.start(configuration())
-                .getWhenTerminated()
-                .toCompletableFuture()
-                .join();
+    public Integer call() throws InterruptedException {
+        NodeMain.startRejoining(NodeMain.SYSTEM_NAME, configuration()).awaitEnd();
         return ExitCode.OK;
     }
 

@@ -11,7 +11,9 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.swell.node.Rejoining;
 import io.swell.replica.host.ReplicaHostActor.Sealed;
+import io.swell.shared.lasting.LastingNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,11 +30,12 @@ public final class NodeHealth implements Extension {
     private static final ExtensionId<NodeHealth> ID = new ExtensionId<>() {
         @Override
         public NodeHealth createExtension(ActorSystem<?> system) {
-            return new NodeHealth(system);
+            return LastingNode.get(system).keep(NodeHealth.class, () -> new NodeHealth(system));
         }
     };
 
-    private final ActorSystem<?> system;
+    private final LastingNode node;
+    private final Rejoining rejoining;
     private final List<Supplier<Optional<String>>> conditions = new CopyOnWriteArrayList<>();
     /** Name of a watched actor that has ended; empty for none. */
     private volatile String ended = "";
@@ -40,10 +43,13 @@ public final class NodeHealth implements Extension {
     private volatile boolean leaving;
     private volatile boolean sealed;
     private volatile boolean servesAlone;
+    private volatile boolean hasProgram;
+    private volatile boolean hasBeenMember;
     private volatile boolean awaitsSuccessor;
 
     private NodeHealth(ActorSystem<?> system) {
-        this.system = system;
+        this.node = LastingNode.get(system);
+        this.rejoining = Rejoining.get(system);
     }
 
     public static NodeHealth get(ActorSystem<?> system) {
@@ -51,7 +57,9 @@ public final class NodeHealth implements Extension {
     }
 
     /** Watches actors that must not end before the process leaves, since nothing restarts them. */
-    public void needs(Map<ActorRef<?>, String> parts) {
+    public void needs(ActorSystem<?> system, Map<ActorRef<?>, String> parts) {
+        ended = "";
+        akka.cluster.Cluster.get(system).registerOnMemberUp((Runnable) () -> hasBeenMember = true);
         system.systemActorOf(
                 Behaviors.<Sealed>setup(context -> {
                     system.eventStream().tell(new EventStream.Subscribe<>(Sealed.class, context.getSelf()));
@@ -62,7 +70,9 @@ public final class NodeHealth implements Extension {
                                 return Behaviors.same();
                             })
                             .onSignal(Terminated.class, signal -> {
-                                ended = parts.getOrDefault(signal.getRef(), "part");
+                                if (!node.replaces(system)) {
+                                    ended = parts.getOrDefault(signal.getRef(), "part");
+                                }
                                 return Behaviors.same();
                             })
                             .build();
@@ -79,6 +89,11 @@ public final class NodeHealth implements Extension {
     /** The node has a server of its own, which needs no cluster. So its readiness does not wait for one. */
     public void servesAlone() {
         servesAlone = true;
+    }
+
+    /** A program runs beside the node, and may have callers of its own. So the node stays ready while it rejoins. */
+    public void hasProgram() {
+        hasProgram = true;
     }
 
     /** The process leaves: from now on its actors may end. */
@@ -123,7 +138,10 @@ public final class NodeHealth implements Extension {
     }
 
     private Optional<String> whyNotInCluster() {
-        MemberStatus status = Cluster.get(system).selfMember().status();
+        if (hasProgram && hasBeenMember && rejoining.isPossible()) {
+            return Optional.empty();
+        }
+        MemberStatus status = Cluster.get(node.system()).selfMember().status();
         if (servesAlone || status.equals(MemberStatus.up()) || status.equals(MemberStatus.weaklyUp())) {
             return Optional.empty();
         }
@@ -138,6 +156,7 @@ public final class NodeHealth implements Extension {
     }
 
     private boolean isLeaving() {
-        return leaving || CoordinatedShutdown.get(system).getShutdownReason().isPresent();
+        return leaving
+                || (CoordinatedShutdown.get(node.system()).getShutdownReason().isPresent() && !rejoining.isPossible());
     }
 }

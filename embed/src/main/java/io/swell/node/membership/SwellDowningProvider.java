@@ -1,12 +1,14 @@
 package io.swell.node.membership;
 
 import akka.actor.ActorSystem;
+import akka.actor.ClassicActorSystemProvider;
 import akka.actor.Props;
 import akka.cluster.Cluster;
 import akka.cluster.DowningProvider;
 import akka.cluster.sbr.SplitBrainResolverProvider;
 import akka.cluster.sbr.SplitBrainResolverSettings;
 import com.typesafe.config.Config;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import scala.Option;
 import scala.concurrent.duration.FiniteDuration;
@@ -47,6 +49,14 @@ public final class SwellDowningProvider extends DowningProvider {
         return isPatient(system.settings().config())
                 ? Option.apply(PatientResolver.props(singletons))
                 : new SplitBrainResolverProvider(system).downingActorProps();
+    }
+
+    /** The first singleton or shard region of the program that was found in this system. */
+    public static Optional<String> singletonsOf(ClassicActorSystemProvider system) {
+        return Cluster.get(system).downingProvider() instanceof SwellDowningProvider swells
+                        && swells.singletons.isDone()
+                ? Optional.of(swells.singletons.join())
+                : Optional.empty();
     }
 
     /** Whether a cluster with this configuration is Swell's own, and not one that a program runs by Akka's rules. */

@@ -19,6 +19,7 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.replica.host.ReplicaListener;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
@@ -41,7 +42,9 @@ public final class NodeMetrics implements Extension {
     private static final ExtensionId<NodeMetrics> ID = new ExtensionId<>() {
         @Override
         public NodeMetrics createExtension(ActorSystem<?> system) {
-            return new NodeMetrics(system);
+            return LastingNode.get(system)
+                    .keep(NodeMetrics.class, () -> new NodeMetrics(system))
+                    .startIn(system);
         }
     };
 
@@ -59,7 +62,12 @@ public final class NodeMetrics implements Extension {
     private final RequestMeters requests = new RequestMeters(registries);
     private final ReplicaMeters replicas = new ReplicaMeters(registries, System::nanoTime);
     private final ClusterMeters cluster = new ClusterMeters(registries);
-    private final ActorSystem<?> system;
+
+    /** Passes on the meters that end with one actor system. All others go on counting when the node rejoins. */
+    private final CompositeMeterRegistry ofSystem = new CompositeMeterRegistry().add(registries);
+
+    private volatile ActorSystem<?> system;
+    private volatile boolean refreshesRegularly;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile boolean isCounting;
 
@@ -68,14 +76,33 @@ public final class NodeMetrics implements Extension {
 
     private NodeMetrics(ActorSystem<?> system) {
         this.system = system;
+        LastingNode.get(system).ended().thenRun(this::clear);
+    }
+
+    private NodeMetrics startIn(ActorSystem<?> next) {
+        system = next;
+        count(replicas::allEnded);
+        if (refreshesRegularly) {
+            refreshRegularly();
+        }
         system.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, system.executionContext());
-        // A program's registry may outlive the system, and must not keep its last values.
+
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "swell-metrics", () -> {
-                    isCounting = false;
-                    registries.clear();
+                    ofSystem.clear();
+                    cluster.hide();
+                    if (!LastingNode.get(next).replaces(next)) {
+                        clear();
+                    }
                     return CompletableFuture.completedFuture(Done.getInstance());
                 });
+        return this;
+    }
+
+    /** A program's registry may outlive the node, and must not keep its last values. */
+    private void clear() {
+        isCounting = false;
+        registries.clear();
     }
 
     /** The metrics of this system. They can be used before Swell starts in it. */
@@ -98,13 +125,14 @@ public final class NodeMetrics implements Extension {
                 .register(registries));
     }
 
-    /** Adds the meters of another module to all registries, present and later ones. */
+    /** Adds the meters of another module to all registries, present and later ones, until this actor system ends. */
     public void bind(MeterBinder meters) {
-        count(() -> meters.bindTo(registries));
+        count(() -> meters.bindTo(ofSystem));
     }
 
     /** Refreshes regularly, for registries that can be read at any time. */
     public void refreshRegularly() {
+        refreshesRegularly = true;
         system.scheduler()
                 .scheduleWithFixedDelay(REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, system.executionContext());
     }

@@ -113,6 +113,11 @@ final class ReplicaMeters implements ReplicaListener {
         }
     }
 
+    /** A host that ends with its actor system does not report its last replicas. */
+    synchronized void allEnded() {
+        List.copyOf(states.keySet()).forEach(replica -> changed(replica, Optional.empty()));
+    }
+
     synchronized List<DeploymentId> deployments() {
         return List.copyOf(held.keySet());
     }

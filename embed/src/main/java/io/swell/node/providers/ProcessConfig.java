@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.node.RemovalExit;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,7 +61,8 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
 
     /** The configuration of a process. It shares no file with the node that starts it. */
     static Config merge(Config parent, Config own) {
-        return own.withFallback(parent.withoutPath(RESOURCES)
+        return own.withFallback(RemovalExit.turnedOn(parent)
+                .withoutPath(RESOURCES)
                 .withValue("swell.cluster.state-folder", ConfigValueFactory.fromAnyRef(null))
                 .withValue("swell.recorder.file", ConfigValueFactory.fromAnyRef(null)));
     }

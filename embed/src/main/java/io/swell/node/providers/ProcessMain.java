@@ -1,12 +1,10 @@
 package io.swell.node.providers;
 
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigLoadingStrategy;
 import com.typesafe.config.ConfigParseOptions;
-import io.swell.Swell;
+import io.swell.node.NodeMain;
 import io.swell.shared.input.Failures;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -65,7 +63,7 @@ public final class ProcessMain {
                         setProperty(setting.getKey(), setting.getValue().unwrapped()));
         ConfigFactory.invalidateCaches();
         if (config.mainClass().isEmpty()) {
-            Swell.get(ActorSystem.create(Behaviors.empty(), config.system(), ConfigFactory.load()));
+            NodeMain.startRejoining(config.system(), ConfigFactory.load());
         } else {
             Class<?> program = Class.forName(
                     config.mainClass(), true, Thread.currentThread().getContextClassLoader());

@@ -18,6 +18,7 @@ import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.worker.Backoff;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +52,17 @@ public final class ProcessesProvider implements NodeProvider {
     /** How long a process that could not start stays listed with its cause, in place of a new one. */
     private static final Backoff AFTER_CRASH = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
-    private static final Set<MemberStatus> LEAVING =
-            Set.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
+    /** A process that was downed is not ending, since it rejoins. */
+    private static final Set<MemberStatus> LEAVING = Set.of(MemberStatus.leaving(), MemberStatus.exiting());
 
     private static final int MOST_EXITS = 100;
 
     private record Settings(Optional<String> mainClass, List<String> arguments, List<String> javaOptions) {}
 
     private record Crash(String cause, long listedUntilNanos) {}
+
+    /** By pool, the provider of the node's latest actor system. The next one takes over its processes. */
+    private record Latest(Map<String, ProcessesProvider> providers) {}
 
     private final NodePoolConfig pool;
     private final Settings settings;
@@ -66,6 +71,7 @@ public final class ProcessesProvider implements NodeProvider {
     private final Deque<Exit> exits = new ArrayDeque<>();
     private final Set<String> joined = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
+    private final Set<String> leaving = new HashSet<>();
 
     /** Processes of this parent that have ended. The cluster has them as members for some more seconds. */
     private final Set<String> ended = new HashSet<>();
@@ -88,9 +94,23 @@ public final class ProcessesProvider implements NodeProvider {
     @Override
     public synchronized void attach(ActorSystem<?> system) {
         this.system = system;
+        ProcessesProvider former = LastingNode.get(system)
+                .keep(Latest.class, () -> new Latest(new ConcurrentHashMap<>()))
+                .providers()
+                .put(pool.name(), this);
+        if (former != null && !former.system().equals(system)) {
+            former.handOver(this);
+        }
         // After this node has left: until then its handles may wait for answers from these processes.
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "swell-pool-" + pool.name(), this::leave);
+    }
+
+    private synchronized void handOver(ProcessesProvider next) {
+        next.children.putAll(children);
+        next.joined.addAll(joined);
+        next.removed.addAll(removed);
+        children.clear();
     }
 
     @Override
@@ -101,13 +121,17 @@ public final class ProcessesProvider implements NodeProvider {
         ids.addAll(members.keySet());
         ids.removeAll(ended);
         removed.retainAll(ids);
+        leaving.retainAll(ids);
         List<Node> nodes = new ArrayList<>();
         for (String id : ids) {
             Member member = members.get(id);
-            if (removed.contains(id) || (member == null ? joined.contains(id) : LEAVING.contains(member.status()))) {
+            if (member != null && LEAVING.contains(member.status())) {
+                leaving.add(id);
+            }
+            if (removed.contains(id) || leaving.contains(id)) {
                 nodes.add(new Node(id, State.ENDING));
             } else {
-                nodes.add(new Node(id, member == null ? State.STARTING : State.RUNNING));
+                nodes.add(new Node(id, member == null && !joined.contains(id) ? State.STARTING : State.RUNNING));
             }
             if (member != null && !children.containsKey(id)) {
                 system().classicSystem()
@@ -201,7 +225,7 @@ public final class ProcessesProvider implements NodeProvider {
                 .getShutdownReason()
                 .filter(CoordinatedShutdown.clusterDowningReason()::equals)
                 .isPresent();
-        if (wasDowned) {
+        if (wasDowned || isReplaced()) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         // A process that still drains ends by itself, so this node goes on before Akka would warn.
@@ -218,7 +242,13 @@ public final class ProcessesProvider implements NodeProvider {
 
     @Override
     public synchronized void close() {
-        children.values().forEach(ChildProcess::abandon);
+        if (!isReplaced()) {
+            children.values().forEach(ChildProcess::abandon);
+        }
+    }
+
+    private boolean isReplaced() {
+        return system != null && LastingNode.get(system).replaces(system);
     }
 
     /** The processes of this pool that are in the cluster, whoever has started them, by id. */

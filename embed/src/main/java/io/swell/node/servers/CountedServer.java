@@ -47,7 +47,7 @@ final class CountedServer implements ServerLoad {
     private final @Nullable Reporting reporting;
 
     private final ObjIntConsumer<InetSocketAddress> sharedPorts;
-    private final LoadMeter meter = new LoadMeter(System.nanoTime());
+
     private final OpenRequests<CountedRequest> requests;
     private final ServerSampler sampler;
     private volatile RoutingLimits limits = new RoutingLimits(Integer.MAX_VALUE, -1, Optional.empty());
@@ -59,16 +59,12 @@ final class CountedServer implements ServerLoad {
     CountedServer(@Nullable Reporting reporting, ObjIntConsumer<InetSocketAddress> sharedPorts) {
         this.reporting = reporting;
         this.sharedPorts = sharedPorts;
-        this.requests = new OpenRequests<>(meter, System::nanoTime, () -> {
+        this.requests = new OpenRequests<>(new LoadMeter(System.nanoTime()), System::nanoTime, () -> {
             if (reporting != null) {
                 reporting.registry().urgent(reporting.deployment());
             }
         });
         this.sampler = new ServerSampler(requests);
-    }
-
-    LoadMeter meter() {
-        return meter;
     }
 
     OpenRequests<CountedRequest> requests() {

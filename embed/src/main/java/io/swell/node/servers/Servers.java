@@ -1,10 +1,12 @@
 package io.swell.node.servers;
 
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
+import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
@@ -21,26 +23,34 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects the program's servers to the actors of its process. Thread-safe. */
+/** Connects the program's servers to the actors of its process, in each actor system that it has. Thread-safe. */
 public final class Servers {
 
     /** The parts of the process that a server reports to. */
     public record Links(
+            ActorSystem<?> system,
             ProcessId process,
             ActorRef<ControllerCommand> controller,
             ActorRef<PusherCommand> pusher,
@@ -57,14 +67,16 @@ public final class Servers {
     private static final long READING_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int READINGS_PER_IDLE_REPORT = 5;
 
-    private final ActorSystem<?> system;
+    private final LastingNode node;
     private final SwellSettings settings;
     private final Map<DeploymentId, AtomicReference<@Nullable RequestGauge>> replicas = new HashMap<>();
     private final Map<String, CountedServer> servers = new HashMap<>();
+    private final List<Consumer<Links>> connections = new ArrayList<>();
+    private volatile @Nullable Links current;
 
     /** Registers the replicas of all servers that the configuration declares, since they may be ordered as soon as the host runs. */
     public Servers(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
-        this.system = system;
+        this.node = LastingNode.get(system);
         this.settings = settings;
         for (DeploymentConfig config : settings.deployments()) {
             if (config.isServer()) {
@@ -73,6 +85,23 @@ public final class Servers {
                 handlers.register(config.id(), replica -> new ServerReplica(() -> has(config.id()), gauge));
             }
         }
+    }
+
+    /** Swell has started in an actor system. */
+    public synchronized void connect(Links links) {
+        current = links;
+        connections.forEach(connection -> connection.accept(links));
+    }
+
+    private synchronized void inEachSystem(Consumer<Links> connection) {
+        connections.add(connection);
+        if (CoordinatedShutdown.get(links().system()).getShutdownReason().isEmpty()) {
+            connection.accept(links());
+        }
+    }
+
+    private Links links() {
+        return Objects.requireNonNull(current);
     }
 
     private synchronized boolean has(DeploymentId deployment) {
@@ -89,46 +118,58 @@ public final class Servers {
      *
      * @throws IllegalArgumentException if the deployment is no server
      */
-    public synchronized ServerLoad of(DeploymentId deployment, Links links) {
+    public synchronized ServerLoad of(DeploymentId deployment) {
         AtomicReference<@Nullable RequestGauge> replica = replicas.get(deployment);
         if (replica == null) {
             throw new IllegalArgumentException("swell.deployments." + deployment
                     + " must be declared with server = true, since a server counts its requests for it");
         }
         return servers.computeIfAbsent(deployment.name(), first -> {
-            CountedServer server = drained(new CountedServer.Reporting(deployment, links.registry(), replica::get));
+            CountedServer server =
+                    drained(new CountedServer.Reporting(deployment, new CurrentRegistry(), replica::get));
             if (settings.replicaHost().resources().amounts().containsKey(ResourceAmounts.SERVER)) {
-                NodeHealth.get(system).servesAlone(); // not a controller's pod, whose rollout must wait for the cluster
+                NodeHealth.get(node.system())
+                        .servesAlone(); // not a controller's pod, whose rollout must wait for the cluster
             }
-            links.pusher()
-                    .tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), server.meter()));
-            followSettings(deployment, server, links);
-            Thread sampler = new Thread(
-                    () -> sample(deployment, server.sampler(), replica, links), "swell-server-" + deployment);
+            followFile(deployment, server);
+            inEachSystem(links -> register(deployment, server, links));
+            Thread sampler =
+                    new Thread(() -> sample(deployment, server.sampler(), replica), "swell-server-" + deployment);
             sampler.setDaemon(true);
             sampler.start();
-            system.getWhenTerminated().thenRun(sampler::interrupt);
+            node.ended().thenRun(sampler::interrupt);
             return server;
         });
     }
 
     private CountedServer drained(CountedServer.@Nullable Reporting reporting) {
-        CountedServer server = new CountedServer(reporting, (shared, own) -> SharedPort.start(system, shared, own));
-        Duration longestJob = system.settings().config().getDuration("swell.longest-job");
-        OwnWork.get(system)
+        CountedServer server = new CountedServer(reporting, (shared, own) -> {
+            SharedPort port = new SharedPort(node, shared, own);
+            inEachSystem(links -> port.startIn(links.system()));
+        });
+        Duration longestJob = node.system().settings().config().getDuration("swell.longest-job");
+        OwnWork.get(node.system())
                 .add(new OwnWork.Part(
-                        server::awaited, () -> server.drain(longestJob, NodeHealth.get(system)::isSealed)));
+                        server::awaited, () -> server.drain(longestJob, NodeHealth.get(node.system())::isSealed)));
         return server;
     }
 
     /** This node's file counts until the controller has sent the settings, which an operator may have changed. */
-    private void followSettings(DeploymentId deployment, CountedServer server, Links links) {
+    private void followFile(DeploymentId deployment, CountedServer server) {
         settings.deployments().stream()
                 .filter(config -> config.id().equals(deployment))
                 .forEach(config -> server.follow(new RoutingLimits(
                         ServerDeployments.limitOf(config),
                         config.maxQueuedRequests(),
                         config.autoscaling().sloWait())));
+    }
+
+    private static void register(DeploymentId deployment, CountedServer server, Links links) {
+        ActorSystem<?> system = links.system();
+        links.pusher()
+                .tell(new MetricsPusherActor.RegisterMeter(
+                        new HandleId(deployment, METER_NUMBER),
+                        server.requests().renewMeter()));
         ActorRef<Object> follower = system.systemActorOf(
                 Behaviors.receiveMessage(message -> {
                     if (message instanceof RoutesChanged changed
@@ -150,10 +191,7 @@ public final class Servers {
 
     /** Runs on a thread of its own, since Akka's timer is too coarse, and the pools' methods are not Swell's code. */
     private void sample(
-            DeploymentId deployment,
-            ServerSampler sampler,
-            AtomicReference<@Nullable RequestGauge> replica,
-            Links links) {
+            DeploymentId deployment, ServerSampler sampler, AtomicReference<@Nullable RequestGauge> replica) {
         double offered = settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.MAX_VALUE);
         long readNanos = System.nanoTime();
         int idleReadings = 0;
@@ -176,11 +214,35 @@ public final class Servers {
                 ServerGauge.Reading now = sampler.read(offered);
                 idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
                 if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
+                    Links links = links();
                     ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now);
                     links.controller().tell(use);
-                    system.eventStream().tell(new EventStream.Publish<>(use)); // for a recording
+                    links.system().classicSystem().eventStream().publish(use); // for a recording
                 }
             }
+        }
+    }
+
+    private final class CurrentRegistry implements HandleRegistry {
+
+        @Override
+        public void register(HandleId handle, LoadMeter meter, ActorRef<HandleCommand> actor) {
+            links().registry().register(handle, meter, actor);
+        }
+
+        @Override
+        public void urgent(DeploymentId deployment) {
+            links().registry().urgent(deployment);
+        }
+
+        @Override
+        public void answered(AnsweredRequest request) {
+            links().registry().answered(request);
+        }
+
+        @Override
+        public void slotUsed(DeploymentId deployment, long nanos) {
+            links().registry().slotUsed(deployment, nanos);
         }
     }
 }

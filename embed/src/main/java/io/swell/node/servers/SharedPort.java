@@ -11,9 +11,11 @@ import akka.actor.typed.receptionist.ServiceKey;
 import akka.cluster.typed.Cluster;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.providers.ProcessPools;
+import io.swell.shared.lasting.LastingNode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Tells a {@link PortForwarder} the ports of the ready JVMs on its machine. Each JVM has an actor that is registered with the
@@ -27,17 +29,26 @@ final class SharedPort {
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    private SharedPort() {}
+    private final InetSocketAddress shared;
+    private final int ownPort;
+    private final Optional<PortForwarder> forwarder;
 
-    static void start(ActorSystem<?> system, InetSocketAddress shared, int ownPort) {
+    /** The port stays open until the node ends, also while it rejoins. */
+    SharedPort(LastingNode node, InetSocketAddress shared, int ownPort) {
+        this.shared = shared;
+        this.ownPort = ownPort;
+        this.forwarder =
+                ProcessPools.isPoolProcess() ? Optional.empty() : Optional.of(new PortForwarder(shared, ownPort));
+        forwarder.ifPresent(open -> node.ended().thenRun(open::close));
+    }
+
+    void startIn(ActorSystem<?> system) {
         String name = "swell-port-" + shared.getPort();
         ServiceKey<Check> key = ServiceKey.create(Check.class, name);
-        if (!ProcessPools.isPoolProcess()) {
-            PortForwarder forwarder = new PortForwarder(shared, ownPort);
-            system.getWhenTerminated().thenRun(forwarder::close);
+        if (forwarder.isPresent()) {
             system.receptionist()
                     .tell(Receptionist.subscribe(
-                            key, system.systemActorOf(follow(key, forwarder), name, Props.empty())));
+                            key, system.systemActorOf(follow(key, forwarder.get()), name, Props.empty())));
         }
         if (Cluster.get(system).selfMember().hasRole("replica")) {
             system.systemActorOf(

@@ -18,6 +18,7 @@ import io.swell.node.management.ManagementPart;
 import io.swell.node.management.Refusal;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.lasting.LastingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -32,19 +33,9 @@ public final class MetricsPart implements ManagementPart {
 
     @Override
     public Answers start(ActorSystem<?> system, SwellSettings settings, ControllerClient controller) {
-        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        // These metrics break naming rules of Prometheus: nanoseconds, and a gauge that looks like a part of a
-        // histogram.
-        registry.config()
-                .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
-                .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
+        PrometheusMeterRegistry registry =
+                LastingNode.get(system).keep(PrometheusMeterRegistry.class, () -> newRegistry(system));
         NodeMetrics metrics = NodeMetrics.get(system);
-        metrics.add(registry);
-        JvmGcMetrics collections = new JvmGcMetrics();
-        collections.bindTo(registry);
-        system.getWhenTerminated().thenRun(collections::close);
-        new JvmMemoryMetrics().bindTo(registry);
-        new ProcessorMetrics().bindTo(registry);
         return (request, path) -> {
             if (!path.equals(List.of("metrics"))) {
                 return Optional.empty();
@@ -62,6 +53,22 @@ public final class MetricsPart implements ManagementPart {
                                             registry.scrape(format).getBytes(StandardCharsets.UTF_8))),
                             system.dispatchers().lookup(DispatcherSelector.blocking())));
         };
+    }
+
+    private static PrometheusMeterRegistry newRegistry(ActorSystem<?> system) {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        // These metrics break naming rules of Prometheus: nanoseconds, and a gauge that looks like a part of a
+        // histogram.
+        registry.config()
+                .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
+                .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
+        NodeMetrics.get(system).add(registry);
+        JvmGcMetrics collections = new JvmGcMetrics();
+        collections.bindTo(registry);
+        LastingNode.get(system).ended().thenRun(collections::close);
+        new JvmMemoryMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        return registry;
     }
 
     private static String format(HttpRequest request) {

@@ -194,8 +194,8 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
             return;
         }
         listeners.close();
-        if (hasNode() && !SystemEnd.hasCome(swell().system())) {
-            SystemEnd.awaitOr(swell().system(), swell().beginLeaving());
+        if (hasNode() && !SystemEnd.hasCome(swell().currentSystem())) {
+            SystemEnd.awaitOr(swell().currentSystem(), swell().beginLeaving());
         }
     }
 

@@ -63,7 +63,7 @@ public record StartChecks(
     public void afterSingletons(Swell swell, BrokenBeans broken) {
         Map<String, DeploymentConfig> configs = swell.configuredDeployments().stream()
                 .collect(Collectors.toMap(config -> config.id().name(), config -> config));
-        NodeCapacity here = NodeCapacity.of(swell.system().settings().config());
+        NodeCapacity here = NodeCapacity.of(swell.currentSystem().settings().config());
         List<String> problems = new ArrayList<>();
         for (DeploymentBean bean : deployments) {
             DeploymentConfig config = configs.get(bean.deployment());

@@ -1,0 +1,53 @@
+package io.swell;
+
+import akka.actor.typed.ActorRef;
+import io.swell.node.management.ControllerClient;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.ControllerCommand;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Sends the program's questions and orders to the controller, through whichever actor system the node has. Thread-safe. */
+final class ControllerLine {
+
+    private final LastingNode node;
+    private final Supplier<ActorRef<ControllerCommand>> controller;
+    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+
+    ControllerLine(LastingNode node, Supplier<ActorRef<ControllerCommand>> controller) {
+        this.node = node;
+        this.controller = controller;
+    }
+
+    /** @param timeout for the answer, and before that for the next system if the node is between two */
+    <T> CompletionStage<T> ask(Duration timeout, Function<ControllerClient, CompletionStage<T>> question) {
+        return node.isPaused()
+                ? node.resumed()
+                        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenCompose(resumed -> askNow(timeout, question))
+                : askNow(timeout, question);
+    }
+
+    private <T> CompletionStage<T> askNow(Duration timeout, Function<ControllerClient, CompletionStage<T>> question) {
+        CompletableFuture<T> answer = question.apply(new ControllerClient(node.system(), controller.get(), timeout))
+                .toCompletableFuture()
+                .copy();
+        unanswered.add(answer);
+        return answer.whenComplete((result, failure) -> unanswered.remove(answer));
+    }
+
+    /** The timers of a system end with it, so its questions would never time out. */
+    void systemEnded() {
+        for (CompletableFuture<?> answer : unanswered) {
+            var unused = CompletableFuture.runAsync(() -> answer.completeExceptionally(
+                    new TimeoutException("this node left the cluster before the controller answered")));
+        }
+    }
+}
