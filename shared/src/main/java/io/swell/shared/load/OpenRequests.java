@@ -54,7 +54,13 @@ public final class OpenRequests<R> {
      * @param insideSeconds their time in the application, with its waits
      */
     public record Totals(
-            double insideSeconds, double runningSeconds, double queuedSeconds, long ended, long late, int streams) {}
+            double insideSeconds,
+            double runningSeconds,
+            double queuedSeconds,
+            long ended,
+            long late,
+            long failed,
+            int streams) {}
 
     private LoadMeter meter;
     private final LongSupplier nanoTime;
@@ -83,6 +89,7 @@ public final class OpenRequests<R> {
     private double queuedNanos;
     private long ended;
     private long late;
+    private long failed;
 
     /** @param reportSoon makes the next load report urgent */
     public OpenRequests(LoadMeter meter, LongSupplier nanoTime, Runnable reportSoon) {
@@ -114,6 +121,7 @@ public final class OpenRequests<R> {
         requests.remove(request);
         line.remove(request);
         ended++;
+        failed += hasFailed ? 1 : 0;
         late += isLate ? 1 : 0;
         meter.served(nowNanos, hasFailed, isLate);
         return admit(nowNanos);
@@ -219,13 +227,14 @@ public final class OpenRequests<R> {
 
     public synchronized Totals takeTotals() {
         integrate(nanoTime.getAsLong());
-        Totals totals =
-                new Totals(insideNanos / 1e9, runningNanos / 1e9, queuedNanos / 1e9, ended, late, streams.size());
+        Totals totals = new Totals(
+                insideNanos / 1e9, runningNanos / 1e9, queuedNanos / 1e9, ended, late, failed, streams.size());
         insideNanos = 0;
         runningNanos = 0;
         queuedNanos = 0;
         ended = 0;
         late = 0;
+        failed = 0;
         return totals;
     }
 

@@ -40,7 +40,7 @@ public final class ServerGauge {
             double running,
             double queued,
             double cpu,
-            double endedPerSecond,
+            double answeredPerSecond,
             double incurable,
             Part awaited) {}
 
@@ -152,7 +152,7 @@ public final class ServerGauge {
         fill.replaceAll((part, sum) -> sum / samples);
         waiting.replaceAll((part, sum) -> sum / samples);
         fill.put(Part.CPU, used / (FULL * cpu.offered()));
-        fill.put(Part.CONNECTIONS, readOtherPools(running, requests.ended() > 0));
+        fill.put(Part.CONNECTIONS, readOtherPools(running, requests.ended() > requests.failed()));
 
         // Requests whose database is down hold threads and turns, but more nodes would not help them.
         double unconnected = readPools();
@@ -178,7 +178,7 @@ public final class ServerGauge {
                 running,
                 queued,
                 used,
-                requests.ended() / seconds,
+                (requests.ended() - requests.failed()) / seconds,
                 incurable,
                 awaited);
     }

@@ -400,6 +400,7 @@ public sealed interface ControllerCommand {
      * @param cpu processors that the application used, on any thread
      * @param lacksConnections whether most of the queue is incurable; for controllers of version 0.6
      * @param progress empty from a node of version 0.6
+     * @param startSeconds from the start of its JVM until it was first ready; 0 until then, and from a node of version 0.6
      */
     record ServerUse(
             DeploymentId deployment,
@@ -411,17 +412,47 @@ public sealed interface ControllerCommand {
             double queued,
             double cpu,
             boolean lacksConnections,
-            Optional<Progress> progress)
+            Optional<Progress> progress,
+            double startSeconds)
             implements ControllerCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public ServerUse {}
+
+        /** Of a node whose start time is unknown. */
+        public ServerUse(
+                DeploymentId deployment,
+                ProcessId process,
+                boolean hasReplica,
+                double utilization,
+                String fullest,
+                double running,
+                double queued,
+                double cpu,
+                boolean lacksConnections,
+                Optional<Progress> progress) {
+            this(
+                    deployment,
+                    process,
+                    hasReplica,
+                    utilization,
+                    fullest,
+                    running,
+                    queued,
+                    cpu,
+                    lacksConnections,
+                    progress,
+                    0);
+        }
 
         /**
          * Whether a node's requests move.
          *
-         * @param endedPerSecond requests that ended, also with a failure
+         * @param answeredPerSecond requests that ended without a failure
          * @param incurable of the queued requests, those that more nodes would not help: their database accepts no further connection
          * @param awaited the words of the {@link Part} that most requests inside the application wait for
          */
-        public record Progress(double endedPerSecond, double incurable, String awaited) {}
+        public record Progress(double answeredPerSecond, double incurable, String awaited) {}
 
         public static ServerUse of(
                 DeploymentId deployment, ProcessId process, boolean hasReplica, ServerGauge.Reading now) {
@@ -436,7 +467,24 @@ public sealed interface ControllerCommand {
                     now.cpu(),
                     now.incurable() > now.queued() / 2,
                     Optional.of(new Progress(
-                            now.endedPerSecond(), now.incurable(), now.awaited().words())));
+                            now.answeredPerSecond(),
+                            now.incurable(),
+                            now.awaited().words())));
+        }
+
+        public ServerUse startedIn(double seconds) {
+            return new ServerUse(
+                    deployment,
+                    process,
+                    hasReplica,
+                    utilization,
+                    fullest,
+                    running,
+                    queued,
+                    cpu,
+                    lacksConnections,
+                    progress,
+                    seconds);
         }
 
         public Part part() {

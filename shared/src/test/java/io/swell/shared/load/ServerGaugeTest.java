@@ -23,7 +23,7 @@ class ServerGaugeTest {
     }
 
     private Reading read(double inside, Cpu cpu) {
-        return gauge.read(new Totals(inside, inside, 0, 10, 0, 0), cpu, 1);
+        return gauge.read(new Totals(inside, inside, 0, 10, 0, 0, 0), cpu, 1);
     }
 
     @Test
@@ -64,7 +64,7 @@ class ServerGaugeTest {
     void aPoolThatCannotOpenConnectionsFillsNoNode() {
         sample(200, new PoolUse(200, 200, 400), new PoolUse(10, 0, 200));
 
-        assertThat(gauge.read(new Totals(200, 0, 600, 7, 7, 0), IDLE, 1))
+        assertThat(gauge.read(new Totals(200, 0, 600, 7, 7, 0, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::incurable, Reading::awaited)
                 .containsExactly(0.0, 600.0, Part.CONNECTIONS);
     }
@@ -73,7 +73,7 @@ class ServerGaugeTest {
     void aNodeWhoseRequestsAreLateInAQueueIsFullForAnyCause() {
         sample(1, new PoolUse(0, 0, 30), UNUSED_POOL);
 
-        assertThat(gauge.read(new Totals(1, 1, 30, 10, 10, 0), IDLE, 1))
+        assertThat(gauge.read(new Totals(1, 1, 30, 10, 10, 0, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::fullest)
                 .containsExactly(1.0, Part.QUEUE);
     }
@@ -86,7 +86,7 @@ class ServerGaugeTest {
                 100,
                 Integer.MAX_VALUE);
 
-        assertThat(gauge.read(new Totals(100, 20, 380, 40, 40, 0), IDLE, 1))
+        assertThat(gauge.read(new Totals(100, 20, 380, 40, 40, 0, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::fullest, Reading::incurable)
                 .containsExactly(1.0, Part.CONNECTIONS, 40.0);
     }
@@ -99,7 +99,7 @@ class ServerGaugeTest {
                 100,
                 Integer.MAX_VALUE);
 
-        assertThat(gauge.read(new Totals(100, 2, 398, 40, 40, 0), IDLE, 1))
+        assertThat(gauge.read(new Totals(100, 2, 398, 40, 40, 0, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::incurable)
                 .containsExactly(0.1, 398.0);
     }
@@ -127,14 +127,14 @@ class ServerGaugeTest {
         Parts parts = new Parts(List.of(), List.of(), List.of(new PoolUse(4, 4, 26)), 0);
 
         assertThat(gauge.sample(parts, 30, Integer.MAX_VALUE)).isEqualTo(new Unseen(0, 26));
-        assertThat(gauge.read(new Totals(30, 4, 26, 8, 0, 0), IDLE, 1))
+        assertThat(gauge.read(new Totals(30, 4, 26, 8, 0, 0, 0), IDLE, 1))
                 .extracting(Reading::utilization, Reading::fullest, Reading::awaited)
                 .containsExactly(1.0, Part.EXECUTOR, Part.EXECUTOR);
     }
 
     private double atOtherPool(int running, int waiting) {
         gauge.sample(new Parts(List.of(), List.of(), List.of(), waiting), running + waiting, Integer.MAX_VALUE);
-        return gauge.read(new Totals(running + waiting, running, waiting, 10, 0, 0), IDLE, 1)
+        return gauge.read(new Totals(running + waiting, running, waiting, 10, 0, 0, 0), IDLE, 1)
                 .utilization();
     }
 

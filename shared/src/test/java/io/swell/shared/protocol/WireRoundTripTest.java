@@ -194,7 +194,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ControllerCommand$OfferBacklog[deployment, scaleTarget, leaving, reading, replicas, listener, replyTo]",
                         prefix
-                                + "ControllerCommand$ServerUse[deployment, process, hasReplica, utilization, fullest, running, queued, cpu, lacksConnections, progress]",
+                                + "ControllerCommand$ServerUse[deployment, process, hasReplica, utilization, fullest, running, queued, cpu, lacksConnections, progress, startSeconds]",
                         prefix + "BacklogCommand$ReadBacklog[term, handlerConfig, begun, takesOver, size]",
                         prefix + "BacklogCommand$StandBy[term]",
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
