@@ -57,7 +57,8 @@ class ApiListTest {
     /** The listed types by package. */
     private static Map<String, List<String>> api() throws IOException {
         Map<String, List<String>> api = new LinkedHashMap<>();
-        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("docs/reference/api.md")));
+        String page = Files.readString(ROOT.resolve("docs/reference/api.md"));
+        Matcher row = ROW.matcher(page.substring(0, page.indexOf("## Messages")));
         while (row.find()) {
             api.put(row.group(1), List.of(row.group(2).replace("`", "").split(", ")));
         }

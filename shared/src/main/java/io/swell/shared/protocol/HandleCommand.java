@@ -34,7 +34,40 @@ public sealed interface HandleCommand {
             CallChain chain,
             boolean idempotent,
             @Nullable String key)
-            implements HandleCommand {}
+            implements HandleCommand {
+
+        /** A call without a key. */
+        public Call(
+                Object request,
+                Optional<Duration> timeout,
+                ActorRef<RequestOutcome> replyTo,
+                Ticket ticket,
+                CallContext context,
+                CallChain chain,
+                boolean idempotent) {
+            this(request, timeout, replyTo, ticket, context, chain, idempotent, null);
+        }
+
+        /** A call of normal priority that is not part of a chain. */
+        public Call(
+                Object request,
+                Optional<Duration> timeout,
+                ActorRef<RequestOutcome> replyTo,
+                Ticket ticket,
+                CallContext context) {
+            this(request, timeout, replyTo, ticket, context, CallChain.NONE, false);
+        }
+
+        /** A call with the context of the thread that makes it. */
+        public Call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket) {
+            this(request, timeout, replyTo, ticket, CallContext.ofCall());
+        }
+
+        /** A call that is not cancelled. */
+        public Call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo) {
+            this(request, timeout, replyTo, new Ticket());
+        }
+    }
 
     /**
      * Cancels a request. If it has not begun, it never begins; if it is running, the handler is told that the caller no

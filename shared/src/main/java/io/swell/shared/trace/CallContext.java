@@ -37,7 +37,16 @@ public record CallContext(
     private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
 
     public CallContext(String requestId, String traceparent, String tracestate) {
-        this(requestId, traceparent, tracestate, "", Map.of(), OutsideCaller.NONE);
+        this(requestId, traceparent, tracestate, "");
+    }
+
+    public CallContext(String requestId, String traceparent, String tracestate, String method) {
+        this(requestId, traceparent, tracestate, method, Map.of());
+    }
+
+    public CallContext(
+            String requestId, String traceparent, String tracestate, String method, Map<String, String> baggage) {
+        this(requestId, traceparent, tracestate, method, baggage, OutsideCaller.NONE);
     }
 
     public CallContext withTrace(String parent, String state) {
