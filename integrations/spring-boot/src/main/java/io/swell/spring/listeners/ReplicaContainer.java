@@ -2,8 +2,10 @@ package io.swell.spring.listeners;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.shared.config.DeploymentConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,8 +100,10 @@ final class ReplicaContainer {
         return replica.deliveries().slots();
     }
 
-    Duration longestJob() {
-        return replica.listener().config().gracefulShutdownTimeout();
+    /** Empty unless the user has written {@code longest-job} or {@code graceful-shutdown-timeout}. */
+    Optional<Duration> longestJob() {
+        DeploymentConfig config = replica.listener().config();
+        return config.drainAwaitsCalls() ? Optional.empty() : Optional.of(config.gracefulShutdownTimeout());
     }
 
     <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {

@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 
 /**
  * Renews the visibility timeout of running messages. Spring does not, so SQS would deliver a long job again while it runs. Renewal ends
- * when the application changes the visibility itself, and at {@code longest-job}, so that a hung job is repeated.
+ * when the application changes the visibility itself, and at the longest time of a job, so that a hung job is repeated.
  */
 final class SqsVisibility implements AsyncMessageInterceptor<Object> {
 
@@ -34,6 +34,9 @@ final class SqsVisibility implements AsyncMessageInterceptor<Object> {
 
     /** One renewal may fail without harm. */
     private static final int RENEWALS_PER_TIMEOUT = 3;
+
+    /** Unless the user has stated a time. SQS itself allows 12 hours from the delivery. */
+    private static final Duration DEFAULT_LONGEST_JOB = Duration.ofHours(6);
 
     private final SqsAsyncClient client;
     private final Map<String, Duration> timeouts;
@@ -48,10 +51,10 @@ final class SqsVisibility implements AsyncMessageInterceptor<Object> {
     });
 
     /** @param timeouts by the URL of the queue */
-    SqsVisibility(SqsAsyncClient client, Map<String, Duration> timeouts, Duration longestJob) {
+    SqsVisibility(SqsAsyncClient client, Map<String, Duration> timeouts, Optional<Duration> longestJob) {
         this.client = client;
         this.timeouts = timeouts;
-        this.longestJob = longestJob;
+        this.longestJob = longestJob.orElse(DEFAULT_LONGEST_JOB);
         timer.setRemoveOnCancelPolicy(true);
         timer.setKeepAliveTime(10, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
@@ -133,7 +136,10 @@ final class SqsVisibility implements AsyncMessageInterceptor<Object> {
             Duration left = longestJob.minus(age);
             if (left.isNegative() || left.isZero()) {
                 if (age.compareTo(timeout) >= 0) {
-                    warn(queue, "a job runs for longer than swell.longest-job; raise that setting");
+                    warn(
+                            queue,
+                            "a job runs for more than " + longestJob.toSeconds()
+                                    + " s; set swell.longest-job above its time");
                 }
             } else if (longestJob.compareTo(timeout) > 0) {
                 long seconds = Math.min(timeout.toSeconds(), left.toSeconds() + 1);

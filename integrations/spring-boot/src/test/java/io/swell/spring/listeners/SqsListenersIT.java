@@ -108,14 +108,14 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
     }
 
     @Test
-    void aJobOutlastsTheVisibilityTimeout() throws Exception {
+    void aJobOutlastsTheVisibilityTimeoutAndTheDefaultOfLongestJob() throws Exception {
         queue += ".fifo";
         broker().create(
                         queue,
                         Map.of("VisibilityTimeout", "6", "FifoQueue", "true", "ContentBasedDeduplication", "true"));
-        try (ListenerNode node = node("swell.longest-job=10m")) {
+        try (ListenerNode node = node()) {
             List<String> sent = send(1);
-            await().during(Duration.ofSeconds(8)).until(() -> !node.begun.isEmpty());
+            await().during(Duration.ofSeconds(24)).until(() -> !node.begun.isEmpty());
             assertThat(node.begun).containsExactlyElementsOf(sent);
         }
     }
