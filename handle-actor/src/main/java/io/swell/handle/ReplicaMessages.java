@@ -19,7 +19,6 @@ import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.ValueTooLarge;
-import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.time.Duration;
@@ -65,7 +64,6 @@ final class ReplicaMessages implements ReplicaSender {
             if (replica.path().address().hasLocalScope()) {
                 payload = format.local(call.content());
             } else {
-                WireFormat.requireReadBy(replica);
                 payload = payload.encode(serialization);
                 bytes = payload.encodedSize() + call.context().bytes();
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);

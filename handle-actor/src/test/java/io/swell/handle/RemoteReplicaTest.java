@@ -7,7 +7,6 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.JSerializer;
 import akka.serialization.SerializationExtension;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -114,16 +113,6 @@ class RemoteReplicaTest {
     void close() {
         here.shutdownTestKit();
         there.shutdownTestKit();
-    }
-
-    @Test
-    void aCallToAReplicaOfVersion04FailsWithTheCure() {
-        routeTo(there.spawn(Behaviors.ignore(), "echo+"));
-
-        handle.tell(Messages.call("hello", Optional.empty(), caller.getRef()));
-
-        assertThat(caller.expectMessageClass(HandlerFailed.class).message())
-                .contains("cannot be sent: the node there@127.0.0.1:", "runs Swell 0.4", "upgrade all nodes to 0.5");
     }
 
     @Test

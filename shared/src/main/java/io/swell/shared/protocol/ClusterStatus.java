@@ -58,7 +58,7 @@ public record ClusterStatus(
      * @param performance empty without requests in the last minute
      * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
      * @param warming running replicas whose code is still slow
-     * @param more all further fields; {@link MoreStatus#NONE} from a controller of version 0.5
+     * @param more all further fields
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -506,7 +506,7 @@ public record ClusterStatus(
      * @param code the rule that decided, such as {@code at_maximum}; a text, since later versions may have more
      * @param headline what happened, such as {@code scaled 2 → 5}
      * @param cause why, with the names of the settings that had an effect
-     * @param summary the cause in short, for a list of deployments or decisions; version 0.5 leaves it empty for a past decision
+     * @param summary the cause in short, for a list of deployments or decisions
      */
     public record Explanation(String code, String headline, String cause, String summary) {
 

@@ -334,7 +334,7 @@ public sealed interface ControllerCommand {
             implements ControllerCommand, WireMessage {}
 
     /**
-     * Changes the settings of a pool. Answered with {@link PoolAnswer}, as is the next one. Version 0.3 can read neither.
+     * Changes the settings of a pool. Answered with {@link PoolAnswer}, as is the next one.
      *
      * @param settings as {@link io.swell.shared.config.PoolSettingsText} has them
      * @param revision the one the operator has seen, or {@link ChangeDeployment#ANY}
@@ -371,7 +371,7 @@ public sealed interface ControllerCommand {
      * @param scaleTarget whether it has a scale target and not a worker
      * @param reading the latest one, if it is the reader
      * @param replicas of the worker in this process
-     * @param listener empty for other workers, and from an older version
+     * @param listener empty for other workers
      */
     record OfferBacklog(
             DeploymentId deployment,
@@ -539,9 +539,9 @@ public sealed interface ControllerCommand {
      * @param size of a scale target, or {@link BacklogCommand#NO_SIZE}
      * @param allowedSizes ascending; empty for any
      * @param resizeFailure why the last change of size failed; empty if it did not
-     * @param dead jobs that were given up. Older versions send neither this nor {@code stuck}
+     * @param dead jobs that were given up
      * @param stuck why some jobs do not move; empty if all do
-     * @param needsReplica why the last replica must stay; empty if it may stop. Version 0.5 sends neither this nor {@code partitions}
+     * @param needsReplica why the last replica must stay; empty if it may stop
      * @param partitions 0 if the queue has none
      */
     record BacklogReading(
@@ -552,11 +552,11 @@ public sealed interface ControllerCommand {
             List<Integer> allowedSizes,
             String resizeFailure,
             long dead,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String stuck,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String needsReplica,
+            String stuck,
+            String needsReplica,
             int partitions) {
 
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public BacklogReading {}
 
         /** Without dead or stuck jobs. */

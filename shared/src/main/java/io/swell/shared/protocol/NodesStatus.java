@@ -32,7 +32,7 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param troubles why it does not get the nodes that it needs, or cannot remove one
      * @param nodes in order of id; of very large pools only the first
      * @param roll empty unless its nodes are being replaced, or that has stopped
-     * @param reason its size in one sentence: the CPUs in use, their reserve, and the nodes; empty from a controller before version 0.6
+     * @param reason its size in one sentence: the CPUs in use, their reserve, and the nodes
      */
     public record PoolStatus(
             String name,

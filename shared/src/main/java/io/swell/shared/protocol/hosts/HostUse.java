@@ -13,7 +13,7 @@ import java.util.List;
  * @param usedUp whether it has used nearly all, or the threads of its replicas have waited for one
  * @param heapMib in use, garbage included
  * @param deployments those that used most, heaviest first
- * @param collectedHeap share of the heap that was in use after the latest collection, from 0 to 1; 0 from a host before version 0.6
+ * @param collectedHeap share of the heap that was in use after the latest collection, from 0 to 1
  */
 public record HostUse(
         double processors,
@@ -79,7 +79,7 @@ public record HostUse(
      * @param calls that ran in its replicas, averaged like {@code cpu}
      * @param waitingForCpu of those
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
-     * @param waitingForPool of the calls, those that wait for a connection; measured only for {@code auto} and for crowded replicas, and 0 from a host before version 0.6
+     * @param waitingForPool of the calls, those that wait for a connection; measured only for {@code auto} and for crowded replicas
      */
     public record Share(
             DeploymentId deployment,

@@ -41,7 +41,7 @@ public final class RoutesPiece {
     record Content(RoutesColumns columns, RoutingConfig routing, BitSet warming) {}
 
     /**
-     * A second CBOR value after the columns, left out if it is the default and the last. Version 0.5 would refuse further columns.
+     * A second CBOR value after the columns, left out if it is the default and the last. Older nodes would refuse further columns.
      *
      * @param hedgePercentile 0 for none
      * @param batchSize 0 for none
