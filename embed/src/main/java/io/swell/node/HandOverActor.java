@@ -12,6 +12,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.node.health.NodeHealth;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,21 +21,28 @@ import org.slf4j.LoggerFactory;
  * Keeps a stopping node of a pool open for callers until another node of the pool can take their calls. Each such node is registered
  * with the receptionist while it is ready. The last one goes on passing its readiness probe, since Kubernetes sends connections to a
  * terminating pod that does so if a Service has no other.
+ *
+ * <p>A server's node does not wait while something else sizes its pool, such as an HPA. Its successor may then run without Swell.
  */
 final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
 
     /** Only sent within the process. */
     sealed interface Command {}
 
-    /** The node is told to end. The answer comes when it may close its port, at the latest after the limit. */
-    record Begin(Duration limit, ActorRef<Done> replyTo) implements Command {}
+    /**
+     * The node is told to end. The answer comes when it may close its port, at the latest after the limit.
+     *
+     * @param isGuest whether it runs a server in a pool that Swell does not size; it may never complete
+     */
+    record Begin(Duration limit, CompletionStage<Boolean> isGuest, ActorRef<Done> replyTo) implements Command {}
 
     private record Listed(Receptionist.Listing listing) implements Command {}
 
     private enum Tick implements Command {
         CHECK_READINESS,
         CALLERS_HAVE_MOVED,
-        LIMIT_PASSED
+        LIMIT_PASSED,
+        POOL_IS_NOT_OWN
     }
 
     /** For a load balancer to follow a change, and for the news that the other node ends too. */
@@ -73,6 +81,7 @@ final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
                 .onMessageEquals(Tick.CHECK_READINESS, this::onCheckReadiness)
                 .onMessageEquals(Tick.CALLERS_HAVE_MOVED, this::finish)
                 .onMessageEquals(Tick.LIMIT_PASSED, this::finish)
+                .onMessageEquals(Tick.POOL_IS_NOT_OWN, this::finish)
                 .build();
     }
 
@@ -112,6 +121,12 @@ final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
         }
         register(false);
         timers.startSingleTimer(Tick.LIMIT_PASSED, begin.limit());
+        ActorRef<Command> self = getContext().getSelf();
+        begin.isGuest().thenAccept(isGuest -> {
+            if (isGuest) {
+                self.tell(Tick.POOL_IS_NOT_OWN);
+            }
+        });
         awaitSuccessor();
         return this;
     }

@@ -27,6 +27,7 @@ import io.swell.handle.reports.LoadRecorderActor;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.node.health.NodeHealth;
+import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.metrics.NodeMetrics;
@@ -426,7 +427,7 @@ public final class ProcessParts implements HandleRegistry {
             Duration patience = shorter(limit, settings.replicaHost().replacementTimeout());
             handedOver = handOver.map(ref -> AskPattern.<HandOverActor.Command, Done>ask(
                             ref,
-                            replyTo -> new HandOverActor.Begin(patience, replyTo),
+                            replyTo -> new HandOverActor.Begin(patience, isGuestInPool(patience), replyTo),
                             patience.plus(ASK_LIMIT),
                             system.scheduler()))
                     .orElse(DONE)
@@ -436,6 +437,19 @@ public final class ProcessParts implements HandleRegistry {
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(Done.getInstance(), limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether this node runs a server in a pool that Swell does not size. */
+    private CompletionStage<Boolean> isGuestInPool(Duration timeout) {
+        return settings.deployments().stream().noneMatch(DeploymentConfig::isServer)
+                ? CompletableFuture.completedFuture(false)
+                : new ControllerClient(system, controller, timeout)
+                        .status(0)
+                        .thenApply(status -> status.nodes().stream()
+                                .flatMap(nodes -> nodes.pools().stream())
+                                .anyMatch(pool -> pool.name()
+                                                .equals(settings.replicaHost().pool())
+                                        && !pool.managedBy().isEmpty()));
     }
 
     /**

@@ -180,6 +180,14 @@ public final class Autoscaler {
         }
     }
 
+    /** Notes how many nodes run a server, with or without a replica. */
+    public void observeNodes(DeploymentId server, int nodes) {
+        Scaled scaled = deployments.get(server);
+        if (scaled.state.servedBy(nodes)) {
+            deployments.touch(scaled);
+        }
+    }
+
     /** Notes how many replicas run, and returns whether that changed. */
     public boolean observeRunning(DeploymentId deployment, int running) {
         Scaled scaled = deployments.find(deployment);

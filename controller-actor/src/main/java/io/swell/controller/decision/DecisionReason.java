@@ -67,6 +67,15 @@ public enum DecisionReason {
     /** A budget has room again. */
     BUDGET_HAS_ROOM;
 
+    /** Whether the target stays, however high the load is. */
+    boolean freezesTarget() {
+        return switch (this) {
+            case PAUSED, NO_REPORTS, MISSING_COULD_CHANGE_IT, POLICY_FAILED, POLICY_OVERRAN, POLICY_ANSWER_INVALID ->
+                true;
+            default -> false;
+        };
+    }
+
     /** Its name in the status and in metrics. */
     public String code() {
         return name().toLowerCase(Locale.ROOT);

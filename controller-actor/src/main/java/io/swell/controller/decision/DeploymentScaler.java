@@ -388,6 +388,21 @@ public final class DeploymentScaler {
         return window.lookBackMicros();
     }
 
+    /** Notes the nodes that run its server, and returns whether a decision is due. */
+    boolean servedBy(int nodes) {
+        return overrides.servedBy(nodes);
+    }
+
+    /** The target that it would have without {@code recommend-only}. */
+    public int recommended() {
+        return memory.replicas();
+    }
+
+    /** Whether the target says nothing about the present load. */
+    public boolean isFrozen() {
+        return latest == null || latest.reason().freezesTarget();
+    }
+
     /** Present target. */
     public int target() {
         return target;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * fallback         a minimum of replicas, when there has been no data for too long
  * bottleneck       a maximum of replicas, with stop-at-bottleneck
  * manual order     paused, or a number of replicas
- * recommend-only   the target stays
+ * recommend-only   the target stays; that of a server follows its nodes
  * </pre>
  *
  * A budget comes last: {@link BudgetMember}.
@@ -33,6 +33,9 @@ final class Overrides {
 
     /** With the bounds of the schedule, until its next window opens or closes. */
     private DecisionRules scheduled;
+
+    /** The nodes that run the deployment, if it is a server; otherwise 0. */
+    private int servingNodes;
 
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
@@ -54,6 +57,13 @@ final class Overrides {
         wallOffsetMillis = offsetMillis;
         reconfigure(rules);
         return order != null || !rules.schedule().isEmpty();
+    }
+
+    /** Whether that changes the decision. */
+    boolean servedBy(int nodes) {
+        boolean isNews = nodes != servingNodes;
+        servingNodes = nodes;
+        return isNews && rules.config().overlays().recommendOnly();
     }
 
     /** A null order ends the last one. */
@@ -118,7 +128,8 @@ final class Overrides {
         }
         if (rules.config().overlays().recommendOnly()) {
             Overridden by = new Overridden(decision, "", 0);
-            return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, target, by));
+            int present = servingNodes > 0 ? servingNodes : target;
+            return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, present, by));
         }
         return rules.config().overlays().stopAtBottleneck() ? within(limit, outcome, target) : outcome;
     }

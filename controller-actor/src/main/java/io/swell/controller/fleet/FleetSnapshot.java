@@ -22,10 +22,12 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -58,6 +60,12 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             Map<String, HostDoubt> doubts,
             Optional<HostUse> use,
             Occupancy occupancy) {
+
+        private HostState without(Predicate<Held> isGone) {
+            List<Held> left = replicas.stream().filter(isGone.negate()).toList();
+            return new HostState(
+                    process, node, kind, phase, reachable, resources, left, refusedVersions, doubts, use, occupancy);
+        }
 
         public boolean isUsedUp() {
             return use.filter(HostUse::usedUp).isPresent();
@@ -165,6 +173,33 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         public int missing() {
             return Math.max(0, needed - placed) + replacements;
         }
+    }
+
+    /** The fleet as if these servers had only the replicas that they need. */
+    public FleetSnapshot withoutSurplusOf(Set<DeploymentId> servers) {
+        if (servers.isEmpty()) {
+            return this;
+        }
+        Map<DeploymentId, Integer> surplus = new HashMap<>();
+        deployments.stream()
+                .filter(demand -> servers.contains(demand.deployment()))
+                .forEach(demand -> surplus.merge(demand.deployment(), demand.placed() - demand.needed(), Integer::sum));
+        Predicate<Held> isSurplus =
+                replica -> replica.serving() && surplus.merge(replica.deployment(), -1, Integer::sum) >= 0;
+        // Nodes that could be removed lose their replicas first.
+        Map<ProcessId, HostState> changed = new HashMap<>();
+        hosts.stream()
+                .filter(host -> host.phase() == Phase.OPEN)
+                .sorted(Comparator.comparing((HostState host) -> host.kind() != HostKind.PLAIN
+                                || host.node().pool().isEmpty())
+                        .thenComparing(host -> host.replicas().size()))
+                .forEachOrdered(host -> changed.put(host.process(), host.without(isSurplus)));
+        return new FleetSnapshot(
+                hosts.stream()
+                        .map(host -> changed.getOrDefault(host.process(), host))
+                        .toList(),
+                deployments,
+                allReported);
     }
 
     static FleetSnapshot of(

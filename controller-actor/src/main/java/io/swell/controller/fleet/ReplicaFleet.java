@@ -635,6 +635,16 @@ public final class ReplicaFleet {
         return (int) hosts.all().stream().filter(host -> !host.isLeaving()).count();
     }
 
+    /** Open hosts that run this server. They get requests whether they have a replica or not. */
+    public int hostsServing(DeploymentId server) {
+        DeploymentState state = deployments.get(server);
+        return state == null || !state.isDeployed()
+                ? 0
+                : (int) hosts.all().stream()
+                        .filter(host -> host.mayServe(server, state.template().version()))
+                        .count();
+    }
+
     /** Replicas that run or start, which a new controller adopts as target. */
     public int observedTarget(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);

@@ -23,6 +23,7 @@ import io.swell.controller.nodes.planning.Removals;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.SpareRoom;
 import io.swell.provider.NodeListing;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -134,6 +135,13 @@ public final class NodePlanner implements NodeSupply {
             return Optional.of(Hold.NODE_UNREACHABLE);
         }
         return hasWatched ? Optional.empty() : Optional.of(Hold.LOAD_UNWATCHED);
+    }
+
+    /** Leaves the pools alone whose nodes can run one of these servers. */
+    void onlyRecommendFor(List<DeploymentConfig> servers) {
+        pools.values()
+                .forEach(
+                        pool -> pool.onlyRecommend(servers.stream().anyMatch(server -> pool.fits(server.resources()))));
     }
 
     /** @param longest empty if no deployment runs on nodes */

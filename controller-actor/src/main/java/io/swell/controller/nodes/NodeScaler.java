@@ -61,6 +61,7 @@ public final class NodeScaler {
     private final Map<DeploymentId, Map<String, Long>> offers = new HashMap<>();
 
     private final NodesForLoad nodesForLoad;
+    private final ServingNodes servers;
 
     /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
     private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
@@ -88,6 +89,7 @@ public final class NodeScaler {
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
+        this.servers = new ServingNodes(autoscaler, fleet, specs);
         fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
@@ -135,6 +137,8 @@ public final class NodeScaler {
      */
     public List<NodeCommand> plan(long nowMicros) {
         reservations.update(nowMicros);
+        servers.update(nowMicros);
+        planner.onlyRecommendFor(servers.recommending());
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();
@@ -150,7 +154,7 @@ public final class NodeScaler {
         if (isNew && reporters.fresh() < reporters.known()) {
             return List.of();
         }
-        FleetSnapshot snapshot = fleet.snapshot(this::toBuyFor, this::hasOwnReserve);
+        FleetSnapshot snapshot = servers.snapshot(this::toBuyFor, this::hasOwnReserve);
         List<NodeCommand> commands = planner.plan(
                 snapshot,
                 isNew ? List.of() : unread(snapshot, planner::isPool, nowMicros),
@@ -250,7 +254,7 @@ public final class NodeScaler {
         if (planner.hasPools()) {
             return new NodeDemand(fleet.stayingHosts(), fleet.stayingHosts()); // each pool has a number of its own
         }
-        NodeDemand demand = NodeDemand.of(fleet, nowMicros);
+        NodeDemand demand = NodeDemand.of(fleet, servers.snapshot(fleet::target, id -> true), nowMicros);
         if (demand.wanted() > 0) {
             return demand;
         }

@@ -97,6 +97,9 @@ public final class DecisionText {
     }
 
     private String headline() {
+        if (decision.reason() == DecisionReason.RECOMMENDS_ONLY && decision.changesTarget()) {
+            return "was resized " + decision.before() + " → " + decision.target();
+        }
         return decision.changesTarget()
                 ? "scaled " + decision.before() + " → " + decision.target()
                 : "holds " + decision.target();

@@ -27,10 +27,10 @@ class NodesWantedTest {
         scene.deploy("1", 10);
         scene.settleAndProgress();
         need(scene, 10);
-        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(3);
+        assertThat(demandOf(scene).wanted()).isEqualTo(3);
 
         need(scene, 1);
-        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
+        assertThat(demandOf(scene).wanted()).isEqualTo(1);
         assertThat(scene.running()).as("those that run have their delay").isEqualTo(4);
         assertThat(scene.view().health()).isEqualTo(DeploymentHealth.HEALTHY);
         assertThat(scene.view().detail())
@@ -60,7 +60,7 @@ class NodesWantedTest {
         scene.expectAll();
         scene.report(scene.host("a"));
 
-        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(2);
+        assertThat(demandOf(scene).wanted()).isEqualTo(2);
     }
 
     @Test
@@ -72,7 +72,7 @@ class NodesWantedTest {
         scene.fleet.setTarget(ID, 2);
         for (int plain = 0; plain < 4; plain++) {
             scene.settleAndProgress();
-            assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(2);
+            assertThat(demandOf(scene).wanted()).isEqualTo(2);
             scene.report(scene.addHost("plain" + plain, cpu(4)));
         }
     }
@@ -84,7 +84,7 @@ class NodesWantedTest {
         scene.fleet.setTarget(ID, 1);
         scene.settle();
 
-        assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
+        assertThat(demandOf(scene).wanted()).isEqualTo(1);
     }
 
     @Test
@@ -96,7 +96,7 @@ class NodesWantedTest {
         scene.seconds(61);
         for (int step = 0; step < 8; step++) {
             scene.settle();
-            assertThat(NodeDemand.of(scene.fleet, scene.now).wanted()).isEqualTo(1);
+            assertThat(demandOf(scene).wanted()).isEqualTo(1);
             if (!scene.progress(ReplicaPhase.STARTING, ReplicaPhase.RUNNING)) {
                 scene.progress(ReplicaPhase.DRAINING, ReplicaPhase.DRAINED);
             }
@@ -112,9 +112,9 @@ class NodesWantedTest {
         scene.fleet.setTarget(ID, 0);
         scene.settle();
 
-        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(1, 1));
+        assertThat(demandOf(scene)).isEqualTo(new NodeDemand(1, 1));
         scene.settleAndProgress();
-        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(1, 0));
+        assertThat(demandOf(scene)).isEqualTo(new NodeDemand(1, 0));
     }
 
     @Test
@@ -123,6 +123,10 @@ class NodesWantedTest {
         scene.deploy("1", 50);
         scene.settle();
 
-        assertThat(NodeDemand.of(scene.fleet, scene.now)).isEqualTo(new NodeDemand(0, 1));
+        assertThat(demandOf(scene)).isEqualTo(new NodeDemand(0, 1));
+    }
+
+    private static NodeDemand demandOf(Scene scene) {
+        return NodeDemand.of(scene.fleet, scene.fleet.snapshot(scene.fleet::target, id -> true), scene.now);
     }
 }

@@ -297,9 +297,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         if (isNew) {
             getContext()
                     .getLog()
-                    .info(
-                            "This node is empty and takes no more replicas; its pool removes it. pool={}",
-                            settings.pool());
+                    .info("This node has no replicas and takes no more; its pool removes it. pool={}", settings.pool());
         }
         if (member.staysReady(order.staysReady()) || isNew) {
             member.expectCalls(true);

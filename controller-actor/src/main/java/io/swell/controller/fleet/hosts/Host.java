@@ -222,6 +222,15 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return unable.containsKey(version);
     }
 
+    /** Whether it is open, can run this server, and is not reserved by another. */
+    public boolean mayServe(DeploymentId server, String version) {
+        return takesReplicas()
+                && !rejects(version)
+                && (free(ResourceAmounts.SERVER) >= 1
+                        || replicas().stream()
+                                .anyMatch(replica -> replica.id().deployment().equals(server)));
+    }
+
     /** By version, why no replica of it can start here. */
     Map<String, String> unable() {
         return unable;

@@ -51,6 +51,7 @@ public final class Pool {
     private int sizesForgotten;
     private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
+    private boolean onlyRecommends;
     private String rollout = "";
     private long rolloutBeganMicros;
     private boolean servesCallers;
@@ -135,14 +136,19 @@ public final class Pool {
         return hosts;
     }
 
-    /** Another autoscaler that sizes the pool; empty for none. */
+    /** While a server on its nodes has {@code recommend-only}, Swell leaves the pool as it is. */
+    public void onlyRecommend(boolean only) {
+        onlyRecommends = only;
+    }
+
+    /** What sizes the pool instead of Swell, such as another autoscaler; empty for nothing. */
     public String managedBy() {
-        return managedBy;
+        return managedBy.isEmpty() && onlyRecommends ? "its operator (recommend-only)" : managedBy;
     }
 
     /** Whether Swell sizes the pool. */
     public boolean isOwn() {
-        return managedBy.isEmpty();
+        return managedBy().isEmpty();
     }
 
     /** Whether Swell sizes the pool, and knows its nodes. */

@@ -25,12 +25,12 @@ import java.util.function.Predicate;
 public record NodeDemand(int present, int wanted) {
 
     /** Until all hosts have reported, all members are wanted: the other autoscaler would act on a lower number. */
-    public static NodeDemand of(ReplicaFleet fleet, long nowMicros) {
+    public static NodeDemand of(ReplicaFleet fleet, FleetSnapshot needs, long nowMicros) {
 
         if (!fleet.isComplete() || !fleet.hasAllTargets()) {
             return new NodeDemand(fleet.stayingHosts(), Math.max(1, fleet.members()));
         }
-        int wanted = wanted(fleet.snapshot(fleet::target, id -> true), fleet.isSpreading(), nowMicros);
+        int wanted = wanted(needs, fleet.isSpreading(), nowMicros);
         return new NodeDemand(fleet.stayingHosts(), Math.max(fleet.unplaced().isEmpty() ? 0 : 1, wanted));
     }
 

@@ -1,0 +1,78 @@
+package io.swell.controller.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.nodes.planning.NodeDemand;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServingNodesTest {
+
+    private static final DeploymentId SHOP = new DeploymentId("shop");
+    private static final String POOL =
+            "node-pools.general { resources.cpu = 2, min-nodes = 1, max-nodes = 9, spare = 0, keep-empty = 10s }\n";
+
+    private static String recommending(int nodes) {
+        return "deployments.shop { server = true, autoscaling { slo.wait = 1s, recommend-only = true, min-replicas = %d, max-replicas = %d } }"
+                .formatted(nodes, nodes);
+    }
+
+    private static PooledCluster withThreeNodes(String deployment) {
+        PooledCluster cluster = new PooledCluster(POOL + deployment);
+        cluster.platform().servesCallers = true;
+        cluster.platform().ordered = 3;
+        cluster.autoscaler.order(SHOP, null, 0);
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5})
+    void recommendOnlyKeepsTheNodesAndGivesItsNumber(int recommended) {
+        PooledCluster cluster = withThreeNodes(recommending(recommended)).run(600);
+
+        assertThat(cluster.hosts()).hasSize(3);
+        assertThat(cluster.hostsSoFar()).isEqualTo(3);
+        assertThat(cluster.running("shop")).isEqualTo(3);
+        assertThat(cluster.pool().wanted()).isEqualTo(recommended);
+        assertThat(cluster.scaler.planner().roll("general")).get().asString().contains("recommend-only");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void recommendOnlyGivesItsNumberWithoutAPool(int recommended) {
+        PooledCluster cluster = new PooledCluster(recommending(recommended));
+        cluster.autoscaler.order(SHOP, null, 0);
+        for (String name : new String[] {"a", "b", "c"}) {
+            cluster.outside.add(
+                    new SimulatedHost("", name, 1, new ResourceAmounts(Map.of(ResourceAmounts.SERVER, 1.0))));
+        }
+
+        assertThat(cluster.run(60).scaler.nodeDemand(cluster.now)).isEqualTo(new NodeDemand(3, recommended));
+    }
+
+    @Test
+    void anOperatorsNumberTakesPrecedenceOverRecommendOnly() {
+        assertThat(withThreeNodes(recommending(1))
+                        .run(60)
+                        .scale("shop", 2)
+                        .run(300)
+                        .hosts())
+                .hasSize(2);
+    }
+
+    @Test
+    void aPausedServerKeepsItsNodesWithoutAReplica() {
+        PooledCluster cluster =
+                withThreeNodes("deployments.shop { server = true, autoscaling { slo.wait = 1s, max-replicas = 9 } }");
+        cluster.platform().startMicros = 0;
+        cluster.autoscaler.order(SHOP, new ScalingOrder(ScalingOrder.Kind.PAUSE, 1, ScalingOrder.UNLIMITED), 0);
+
+        assertThat(cluster.run(600).hosts()).hasSize(3);
+        assertThat(cluster.scale("shop", 1).run(300).hosts()).hasSize(1);
+    }
+}
