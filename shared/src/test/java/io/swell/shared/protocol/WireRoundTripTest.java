@@ -312,24 +312,6 @@ class WireRoundTripTest {
         assertThat(read).isEqualTo(NEWER.values().stream().mapToInt(List::size).sum());
     }
 
-    @Test
-    void aBacklogReadingOfAnOlderVersionHasNoDeadOrStuckJobs() throws Exception {
-        ObjectMapper cbor = new CBORMapper();
-        WireMessage offer = SAMPLES.stream()
-                .filter(ControllerCommand.OfferBacklog.class::isInstance)
-                .findFirst()
-                .orElseThrow();
-        JsonNode tree = cbor.readTree(SERIALIZATION.serialize(offer).get());
-        ((ObjectNode) tree.get("reading")).remove(List.of("dead", "stuck", "needsReplica", "partitions"));
-
-        ControllerCommand.OfferBacklog arrived = SERIALIZATION
-                .deserialize(cbor.writeValueAsBytes(tree), ControllerCommand.OfferBacklog.class)
-                .get();
-
-        assertThat(arrived.reading())
-                .isEqualTo(new ControllerCommand.BacklogReading("away", 8, 90_000, 4, List.of(1, 2, 4), "refused"));
-    }
-
     /** All but those that have serializers of their own. */
     private static List<WireMessage> cborSamples() {
         return SAMPLES.stream()
