@@ -35,9 +35,7 @@ final class PlayedDeployment extends MeteredCalls {
     static void deploy(Autoscaler autoscaler, DeploymentConfig config, boolean hasCpu) {
         if (hasCpu || config.isServer()) {
             autoscaler.deploy(config, 0);
-            if (config.isServer()) {
-                autoscaler.of(config.id()).slots().server().expectReports();
-            }
+
         } else {
             autoscaler.deploy(
                     config.id(), config.autoscaling(), SlotConfig.of(config).first(), 0);
