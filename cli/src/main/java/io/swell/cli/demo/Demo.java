@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 /** Runs the demo: three JVMs on loopback and a pool that adds more, sample deployments, load, a live table and a summary. */
 public final class Demo {
 
-    private static final Duration START_LIMIT = Duration.ofSeconds(90);
+    /** Three JVMs on a starved CPU take minutes. One that fails is noticed immediately. */
+    private static final Duration START_LIMIT = Duration.ofMinutes(15);
+
     private static final Duration FINISH_LIMIT = Duration.ofSeconds(70);
     private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
 

@@ -21,7 +21,10 @@ import java.util.function.BooleanSupplier;
 /** Observes a running demo from its first process: its members, its drivers and the controller's status. */
 final class DemoRun {
 
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(10);
+    private static final Duration ASK_LIMIT = Duration.ofMinutes(1);
+
+    /** A question that is asked before the controller runs may get no answer. */
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
 
     private final ActorSystem<?> system;
 
@@ -32,7 +35,7 @@ final class DemoRun {
     /** Whether all processes report, all drivers are present and every deployment has its first replicas. */
     boolean isReady() {
         try {
-            ClusterStatus status = status();
+            ClusterStatus status = status(ASK_AGAIN);
             return status.processes().stream()
                                     .filter(p -> p.state().equals("reporting"))
                                     .count()
@@ -54,7 +57,11 @@ final class DemoRun {
     }
 
     ClusterStatus status() {
-        return await(Swell.get(system).status(ASK_LIMIT).toCompletableFuture(), "the controller");
+        return status(ASK_LIMIT);
+    }
+
+    private ClusterStatus status(Duration limit) {
+        return await(Swell.get(system).status(limit).toCompletableFuture(), "the controller");
     }
 
     /** All drivers together. */
