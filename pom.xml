@@ -52,6 +52,8 @@
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <uplot.version>1.6.30</uplot.version>
+    <!-- Of the copies inside swell-shared. They run with the application's Jackson, which may be as old as that of Spring Boot 3.5.0. -->
+    <bundled-jackson.version>2.19.4</bundled-jackson.version>
     <lz4.version>1.16.0</lz4.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>
@@ -96,6 +98,17 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- Spring would switch these parts of Jackson on, so the starter and the artifacts that go with it leave them out. See JacksonParts. -->
+      <dependency>
+        <groupId>io.swell</groupId>
+        <artifactId>swell</artifactId>
+        <version>${project.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-scala_${scala.binary}</artifactId></exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
@@ -216,24 +229,12 @@
       <artifactId>jackson-annotations</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-cbor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.module</groupId>
       <artifactId>jackson-module-parameter-names</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.module</groupId>
-      <artifactId>jackson-module-scala_${scala.binary}</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

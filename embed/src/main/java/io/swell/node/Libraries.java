@@ -8,8 +8,8 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
@@ -81,7 +81,10 @@ public final class Libraries {
 
     /** Its version; several if its parts differ. */
     private static String jackson() {
-        return Stream.of(new JsonFactory().version(), new ObjectMapper().version(), new CBORFactory().version())
+        return Stream.of(
+                        new JsonFactory().version(),
+                        new ObjectMapper().version(),
+                        JacksonParts.cbor().version())
                 .map(Object::toString)
                 .distinct()
                 .collect(Collectors.joining(" with "));

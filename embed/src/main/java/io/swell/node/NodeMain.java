@@ -18,6 +18,7 @@ import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -54,12 +55,12 @@ public final class NodeMain {
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
         ClusterSettings cluster = ClusterSettings.fromConfig(resolved);
-        return configured
+        return JacksonParts.adapt(configured
                 .withFallback(RemovalTimes.of(cluster.size()))
                 .withFallback(LeavingTime.derived(resolved))
                 .withFallback(ServerDeployments.nodeDefaults(resolved))
                 .withFallback(defaults)
-                .resolve();
+                .resolve());
     }
 
     /** Lets one image run as controller and as node, without knowing the platform. */

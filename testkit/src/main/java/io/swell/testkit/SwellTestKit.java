@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
+import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,10 +127,11 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     private static Config forTest(Config config) {
-        return withPlenty(TEST.withFallback(withCopies(config).withoutPath("akka.actor.provider"))
-                .withFallback(ConfigFactory.parseResources("swell-node.conf"))
-                .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                .resolve());
+        return withPlenty(
+                JacksonParts.adapt(TEST.withFallback(withCopies(config).withoutPath("akka.actor.provider"))
+                        .withFallback(ConfigFactory.parseResources("swell-node.conf"))
+                        .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                        .resolve()));
     }
 
     /** A loaded configuration has the default of {@code reference.conf}, which is no choice of the test. */

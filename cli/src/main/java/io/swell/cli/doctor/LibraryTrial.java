@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.node.Libraries;
+import io.swell.shared.jackson.JacksonParts;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ final class LibraryTrial {
                         + " ch.qos.logback:logback-classic, 1.3 or newer, and on org.slf4j:slf4j-api 2");
             }
             Config config = ConfigFactory.parseString("akka.logger-startup-timeout = 60s")
-                    .withFallback(ConfigFactory.defaultReference());
+                    .withFallback(JacksonParts.adapt(ConfigFactory.defaultReference()));
             tryMessages(ActorSystem.create(Behaviors.empty(), "trial", config));
         } catch (Exception | LinkageError e) {
             print(doesNotStart(Objects.requireNonNullElse(e.getCause(), e).toString()));

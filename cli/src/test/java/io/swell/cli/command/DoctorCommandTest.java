@@ -166,11 +166,11 @@ class DoctorCommandTest {
         String whole = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         String incomplete = Stream.of(whole.split(File.pathSeparator))
                 .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
-                .filter(entry -> !entry.contains("logback-") && !entry.contains("jackson-dataformat-cbor"))
+                .filter(entry -> !entry.contains("logback-") && !entry.contains("jackson-module-parameter-names"))
                 .collect(Collectors.joining(File.pathSeparator));
 
         assertThat(findings("--class-path", incomplete))
                 .satisfiesExactly(line -> assertThat(line).contains("SLF4J finds no provider"), line -> assertThat(line)
-                        .contains("CBOR", "io.swell:swell-bom"));
+                        .contains("ParameterNames", "io.swell:swell-bom"));
     }
 }

@@ -6,7 +6,7 @@ import akka.serialization.SerializerWithStringManifest;
 import akka.serialization.jackson.JacksonObjectMapperProvider;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.LargeMessage.WithFiles;
 import io.swell.shared.protocol.payload.Attachments;
 import java.io.IOException;
@@ -108,6 +108,6 @@ final class WithFilesSerializer extends SerializerWithStringManifest implements 
 
     /** That of all other messages. */
     private ObjectMapper mapper() {
-        return JacksonObjectMapperProvider.get(system).getOrCreate("swell-cbor", Optional.of(new CBORFactory()));
+        return JacksonObjectMapperProvider.get(system).getOrCreate("swell-cbor", Optional.of(JacksonParts.cbor()));
     }
 }

@@ -28,7 +28,6 @@ import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.typesafe.config.Config;
 import io.swell.shared.codec.KnownClasses;
 import io.swell.shared.codec.TypeCodec;
@@ -36,6 +35,7 @@ import io.swell.shared.codec.ValueCodecs;
 import io.swell.shared.codec.ValueRefusal;
 import io.swell.shared.codec.modules.LibraryModules;
 import io.swell.shared.codec.wire.ValueOutput;
+import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
@@ -133,7 +133,7 @@ public final class PayloadFormat implements Extension {
         this.known = new KnownClasses(TypeFactory.defaultInstance(), LibraryModules.present(loader));
         this.classes = new PayloadClasses(known);
         this.serialization = SerializationExtension.get(system);
-        this.mapper = mapperOfFields(new CBORFactory())
+        this.mapper = mapperOfFields(JacksonParts.cbor())
                 .setDefaultTyping(classes.typing()
                         .init(JsonTypeInfo.Id.CUSTOM, classes)
                         .inclusion(JsonTypeInfo.As.WRAPPER_ARRAY));

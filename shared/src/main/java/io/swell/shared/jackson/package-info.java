@@ -1,0 +1,5 @@
+/** The parts of Jackson that Swell needs, but keeps off an application's class path. */
+@NullMarked
+package io.swell.shared.jackson;
+
+import org.jspecify.annotations.NullMarked;
