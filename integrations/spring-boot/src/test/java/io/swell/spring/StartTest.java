@@ -120,6 +120,22 @@ class StartTest {
     }
 
     @Test
+    void aRunWithoutItsWebServerHasNoNodeUntilItAsksForOne(CapturedOutput output) {
+        try (ConfigurableApplicationContext job = Applications.small()
+                .run(
+                        "--spring.profiles.active=shop",
+                        "--swell.management.enabled=true",
+                        "--swell.management.port=0",
+                        "--logging.level.io.swell.node.LeavingTime=info")) {
+            assertThat(output).doesNotContain("When asked to end");
+
+            SYSTEM.set(job.getBean(Swell.class).system());
+            assertThat(output).contains("When asked to end");
+        }
+        assertSystemEnds();
+    }
+
+    @Test
     void theNodeEndsIfAnotherBeanFails() {
         assertThatThrownBy(
                         () -> Applications.small(Hello.class, FailsLater.class).run())
