@@ -1,6 +1,7 @@
 package io.swell.controller.account;
 
 import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.load.Totals;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallUse;
@@ -9,13 +10,25 @@ import io.swell.controller.slots.CpuHeadroom;
 import io.swell.controller.slots.Fullness;
 import io.swell.controller.slots.MeasuredCalls;
 import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.slots.Silence;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;
+import io.swell.controller.slots.Slowdown;
 import io.swell.controller.slots.Step;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The account of what fills one deployment, be it a service, a worker or a server. Policy, pools and status all read it. One thread only. */
+/**
+ * The account of what fills one deployment, be it a service, a worker or a server. Policy, pools and status all read it. One thread only.
+ *
+ * <pre>
+ * how full is it?                 {@link #fullness}, from its {@link Capacity}
+ * how long does a call take?      {@link UsualTime}
+ * why is it slow, and what helps? {@link #slowdown}
+ * which load is demand?           {@link #countedMicros}: neither a warm-up nor a stall
+ * </pre>
+ */
 public final class LoadAccount {
 
     private static final long SHORTEST_STEP_MICROS = 900_000;
@@ -24,12 +37,16 @@ public final class LoadAccount {
     private static final long LONGEST_STEP_MICROS = 2_500_000;
 
     private final MeasuredCalls calls = new MeasuredCalls();
+    private final Stall stall = new Stall(calls.usual());
+    private final CountedLoad counted = new CountedLoad(stall);
     private final ColdCalls cold = new ColdCalls();
     private final BottleneckWatch bottleneck = new BottleneckWatch();
 
     private SlotConfig config;
     private Capacity capacity;
     private @Nullable Totals stepStart;
+    private boolean isStepComplete = true;
+    private boolean hasBacklog;
     private boolean hasQueue;
     private int replicas;
 
@@ -60,34 +77,62 @@ public final class LoadAccount {
         }
     }
 
+    /** The jobs of a worker or scale target may take any time. Its processes report when they are stalled. */
+    public void setHasBacklog(boolean has) {
+        hasBacklog = has;
+    }
+
     /**
      * Takes in the totals before a decision.
      *
+     * @param integralMicros of the ongoing requests
      * @param terms null if replicas may not be taken away to find a bottleneck
      */
-    public void watch(Totals now, BottleneckWatch.@Nullable Terms terms) {
-        hasQueue = now.queued() > 0;
-        replicas = now.replicas();
+    public void watch(Totals now, long integralMicros, BottleneckWatch.@Nullable Terms terms) {
         cold.watch(now, () -> usualCallMicros(now.atMicros()));
         calls.setColdShare(cold.share());
-        // Slots are tested before replicas, and never both together.
-        boolean isContended = capacity.limit() == SlotLimit.CONTENTION;
-        Step step = stepTo(now);
-        if (step != null) {
+        boolean wasContended = capacity.limit() == SlotLimit.CONTENTION;
+        Step step = advance(now, integralMicros);
+        if (step != null && isStepComplete) {
             calls.add(step.window());
-            capacity.watch(step, bottleneck.limit() == null);
+            capacity.watch(step, slowdown(), bottleneck.limit() == null);
         }
-        if (capacity.isOnTrial() && !(isContended && bottleneck.finding().isPresent())) {
+        isStepComplete |= step != null;
+        // Slots are tested before replicas, and never both together.
+        if (capacity.isOnTrial() && !(wasContended && bottleneck.finding().isPresent())) {
             bottleneck.standBack();
         } else if (cold.areUnderWay()) {
             bottleneck.interrupt();
         } else {
-            bottleneck.watch(
-                    now,
-                    terms == null || capacity.isOnTrial() || areSlotsGrowing()
-                            ? null
-                            : terms.withSlots(capacity.present()));
+            boolean mayExperiment = !capacity.isOnTrial() && !areSlotsGrowing();
+            bottleneck.watch(now, terms != null && mayExperiment ? terms.withSlots(capacity.present()) : null);
         }
+    }
+
+    /** Takes in totals that lack a process that does not report. They show a stall, but would mislead any trial. */
+    public void watchIncomplete(Totals now, long integralMicros) {
+        advance(now, integralMicros);
+        isStepComplete = false;
+        hasQueue = false;
+        bottleneck.interrupt();
+    }
+
+    private @Nullable Step advance(Totals now, long integralMicros) {
+        hasQueue = now.queued() > 0;
+        replicas = now.replicas();
+        Step step = stepTo(now);
+        if (step != null) {
+            long ofStalledReplicas = stall.isOn()
+                    ? 0
+                    : Math.round(1e6
+                            * step.window().seconds()
+                            * Math.min(capacity.stalledCalls(), step.window().ongoing()));
+            long demand = countedMicros(integralMicros, now.atMicros()) - ofStalledReplicas;
+            boolean mayTakeAnyTime = hasBacklog || capacity.slowdown(replicas) == Slowdown.CPU;
+            stall.watch(step, capacity.present(), mayTakeAnyTime ? Double.POSITIVE_INFINITY : capacity.usualSeconds());
+            counted.continueFrom(demand, integralMicros - cold.totalMicros(), now.atMicros());
+        }
+        return step;
     }
 
     /** Null until the step is long enough. */
@@ -103,18 +148,57 @@ public final class LoadAccount {
         return null;
     }
 
-    /** The totals lack the load of a process that does not report. */
-    public void interrupt() {
-        bottleneck.interrupt();
-        hasQueue = false;
-        stepStart = null;
-    }
-
     /** When to watch again though no report comes. */
     public long dueMicros(long nowMicros) {
-        return config.isMeasured() && stepStart != null && stepStart.queued() > 0
+        return stall.isOn() || (config.isMeasured() && hasQueue) || capacity.withTrials(1) > 1
                 ? nowMicros + LONGEST_STEP_MICROS
                 : bottleneck.dueMicros(nowMicros);
+    }
+
+    /** Why calls are slow now. */
+    public Slowdown slowdown() {
+        Slowdown inReplicas = capacity.slowdown(replicas);
+        if (stall.isOn()) {
+            return Slowdown.STALLED;
+        } else if (inReplicas == Slowdown.CPU) {
+            return Slowdown.CPU;
+        } else if (bottleneck.isTested()) {
+            return Slowdown.FULL_BEHIND;
+        } else if (cold.share() > 0) {
+            return Slowdown.WARMING;
+        }
+        return inReplicas == Slowdown.NONE && bottleneck.finding().isPresent()
+                ? Slowdown.SLOWER_DEPENDENCY
+                : inReplicas;
+    }
+
+    /** The part of an integral of the ongoing requests that is demand. */
+    public long countedMicros(long integralMicros, long nowMicros) {
+        return counted.integralMicros(integralMicros - cold.totalMicros(), nowMicros);
+    }
+
+    /** Whether nothing is answered, or the calls of such a time are still leaving. Nothing may be learned from it. */
+    public boolean isStalled() {
+        return stall.isOn();
+    }
+
+    /** The time since the last answer. */
+    public Silence silence() {
+        return stall.silence();
+    }
+
+    /** The replicas to have, given those that the load needs: one more is tried for a lasting stall or an unknown limit. */
+    public int withTrials(int needed) {
+        if (!stall.isOn()) {
+            return capacity.withTrials(needed);
+        }
+        boolean triesOne = stall.hasLastedWithQueue() && capacity.mayCureStall();
+        return triesOne ? Math.max(needed, stall.replicasBefore() + 1) : needed;
+    }
+
+    /** The bottleneck to tell operators of. A server's pages differ so much that slower answers alone are not worth a word. */
+    public Optional<Finding> finding() {
+        return bottleneck.finding().filter(found -> bottleneck.isTested() || config.kind() != SlotConfig.Kind.SERVER);
     }
 
     /** How full the replicas are with so many running calls. */
@@ -132,22 +216,15 @@ public final class LoadAccount {
         return (hasQueue || capacity.isOnTrial()) && capacity.canGrow();
     }
 
-    /** Whether more slots would find no CPU. */
-    public boolean isCpuFull() {
-        return calls.waitForCpu() || calls.busyByCpu(calls.use().calls(), config.cpu()) >= Math.max(1, replicas);
-    }
-
     /** Whether calls have waited for a measured slot for more than a moment. */
     public boolean hasLastingQueue() {
         return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck();
     }
 
-    /** How long its recent calls took at its replicas; 0 if none has ended. */
+    /** How long its recent calls took at its replicas; 0 if none has ended lately. */
     public long usualCallMicros(long nowMicros) {
-        return bottleneck
-                .recent(nowMicros)
-                .map(recent -> Math.round(1e6 * recent.perRequest(recent.workedSeconds())))
-                .orElse(0L);
+        double seconds = calls.usual().recentSeconds();
+        return bottleneck.recent(nowMicros).isPresent() && Double.isFinite(seconds) ? Math.round(1e6 * seconds) : 0;
     }
 
     /** That ran at the latest decision. */

@@ -2,6 +2,7 @@ package io.swell.controller.bottleneck;
 
 import io.swell.controller.load.Totals;
 import io.swell.controller.load.Window;
+import io.swell.controller.slots.UsualTime;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,6 @@ public final class BottleneckWatch {
 
     /** Shorter, so that an experiment notices a fall soon. */
     private static final long EXPERIMENT_WINDOW_MICROS = 1_500_000;
-
-    /** The time over which response times are averaged, and after which a finding is checked. */
-    private static final double RECENT_SECONDS = 20;
 
     /**
      * What an experiment may do.
@@ -45,6 +43,8 @@ public final class BottleneckWatch {
     private @Nullable Doubt doubt;
 
     private long windowMicros;
+    private int replicas;
+    private double grownAtSeconds = Double.NEGATIVE_INFINITY;
 
     /**
      * Takes in the totals before a decision.
@@ -52,6 +52,10 @@ public final class BottleneckWatch {
      * @param terms null if no experiment may run
      */
     public void watch(Totals now, @Nullable Terms terms) {
+        if (replicas > 0 && now.replicas() > replicas) {
+            grownAtSeconds = now.atMicros() / 1e6;
+        }
+        replicas = now.replicas();
         if (terms == null) {
             experiment = null;
         } else {
@@ -83,15 +87,17 @@ public final class BottleneckWatch {
         if (finding == null || (experiment != null && experiment.proof() != null)) {
             doubt = null;
         } else if (doubt == null) {
-            doubt = new Doubt(finding.more(), now.atMicros());
+            boolean hasGrown = now.atMicros() / 1e6 - grownAtSeconds
+                    < (1 + Evidence.REACH) * finding.more().seconds();
+            doubt = new Doubt(finding.more(), now, hasGrown && finding.fewer().isSaturated());
         } else {
-            doubt.watch(now);
+            doubt.watch(now, windows.lasting(UsualTime.RECENT_SECONDS));
         }
     }
 
     /** The finding with the present numbers; null if it is no longer true. */
     private @Nullable Finding checked(Finding earlier) {
-        Window present = windows.lasting(RECENT_SECONDS);
+        Window present = windows.lasting(UsualTime.RECENT_SECONDS);
         if (present.answers() == 0) {
             return present.atOnce() > earlier.fewer().atOnce() ? earlier : null;
         }
@@ -109,7 +115,7 @@ public final class BottleneckWatch {
     }
 
     private void considerExperiment(Terms terms) {
-        int count = windows.countFor(RECENT_SECONDS, Experiment.STEP_ANSWERS);
+        int count = windows.countFor(UsualTime.RECENT_SECONDS, Experiment.STEP_ANSWERS);
         if (count == 0) {
             return;
         }
@@ -150,9 +156,14 @@ public final class BottleneckWatch {
         return Optional.ofNullable(finding);
     }
 
-    /** The replicas that fill the bottleneck, with a margin, or that test it; empty without one, or while it seems to have grown. */
+    /** Whether it has a bottleneck at which more replicas have failed to help. */
+    public boolean isTested() {
+        return finding != null && (doubt == null || doubt.isTested());
+    }
+
+    /** The replicas that fill the bottleneck, with a margin, or that test it; empty until it is tested, or while it seems to have grown. */
     public OptionalInt usefulReplicas(int slots) {
-        return finding == null || (experiment != null && experiment.hasShifted())
+        return finding == null || !isTested() || (experiment != null && experiment.hasShifted())
                 ? OptionalInt.empty()
                 : OptionalInt.of(
                         Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt == null ? 0 : doubt.admitted()));
@@ -165,8 +176,8 @@ public final class BottleneckWatch {
 
     /** The last 20 s or more; empty if no request ran in them, or they are long ago. */
     public Optional<Window> recent(long nowMicros) {
-        Window recent = windows.lasting(RECENT_SECONDS);
-        boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * RECENT_SECONDS;
+        Window recent = windows.lasting(UsualTime.RECENT_SECONDS);
+        boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * UsualTime.RECENT_SECONDS;
         return recent.workedSeconds() == 0 || isOld ? Optional.empty() : Optional.of(recent);
     }
 

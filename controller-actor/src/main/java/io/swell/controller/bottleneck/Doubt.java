@@ -4,8 +4,10 @@ import io.swell.controller.load.Totals;
 import io.swell.controller.load.Window;
 
 /**
- * Double-checks a suspected bottleneck that no {@link Experiment} has confirmed. Requests that get heavier just as replicas are added
- * look like a bottleneck, and go on looking like one while no replica is added. So from time to time nodes are bought for a third more
+ * Double-checks a suspected bottleneck that no {@link Experiment} has confirmed. Heavier requests look the same, so it limits nothing
+ * until more replicas have failed to raise the throughput.
+ *
+ * <p>Even then, requests may have got heavier just as those replicas came. So from time to time nodes are bought for a third more
  * replicas: if throughput follows, the finding was wrong.
  */
 final class Doubt {
@@ -22,15 +24,35 @@ final class Doubt {
     private long pauseMicros = FIRST_PAUSE_MICROS;
     private long testMicros;
     private int admitted;
+    private int fewestReplicas;
+    private long withFewestMicros;
+    private boolean isTested;
 
-    /** @param found the time in which the deployment seemed to be at its limit */
-    Doubt(Window found, long nowMicros) {
+    /**
+     * @param found the time in which the deployment seemed to be at its limit
+     * @param isTested whether it was added replicas that showed the limit
+     */
+    Doubt(Window found, Totals now, boolean isTested) {
         this.found = found;
-        this.testMicros = nowMicros + pauseMicros;
+        this.isTested = isTested;
+        this.testMicros = now.atMicros() + pauseMicros;
+        this.fewestReplicas = now.replicas();
+        this.withFewestMicros = now.atMicros();
     }
 
-    void watch(Totals now) {
-        if (now.atMicros() >= testMicros) {
+    /** @param present has not refuted the finding */
+    void watch(Totals now, Window present) {
+        if (!isTested) {
+            if (now.replicas() <= fewestReplicas) {
+
+                fewestReplicas = now.replicas();
+                withFewestMicros = now.atMicros();
+            }
+            isTested = (now.atMicros() - withFewestMicros) / 1e6 >= present.seconds()
+                    && present.answers() > 0
+                    && hasRisen(present);
+            testMicros = now.atMicros() + pauseMicros;
+        } else if (now.atMicros() >= testMicros) {
             admitted = now.replicas() + (now.replicas() + 2) / 3;
             pauseMicros *= PAUSE_FACTOR;
             testMicros = now.atMicros() + pauseMicros;
@@ -42,7 +64,16 @@ final class Doubt {
         return admitted;
     }
 
+    /** Whether more replicas have failed to help. */
+    boolean isTested() {
+        return isTested;
+    }
+
     boolean isRefutedBy(Window present) {
-        return present.atOnce() >= LEAST_RISE * found.atOnce() && present.gainedOver(found);
+        return hasRisen(present) && present.gainedOver(found);
+    }
+
+    private boolean hasRisen(Window present) {
+        return present.atOnce() >= LEAST_RISE * found.atOnce();
     }
 }

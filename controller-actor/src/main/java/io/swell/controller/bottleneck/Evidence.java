@@ -1,6 +1,7 @@
 package io.swell.controller.bottleneck;
 
 import io.swell.controller.load.Window;
+import io.swell.controller.slots.UsualTime;
 import java.util.Optional;
 
 /**
@@ -18,20 +19,18 @@ import java.util.Optional;
  */
 final class Evidence {
 
-    /** How long and for how many answers a slowdown must last. A pause or a warm-up is mostly shorter. */
-    private static final double PRESENT_SECONDS = 20;
-
+    /** For how many answers a slowdown must last. A pause or a warm-up is mostly shorter. */
     private static final int PRESENT_ANSWERS = 150;
 
     /** How far before the present a comparison reaches, in lengths of the present. */
-    private static final double REACH = 2.5;
+    static final double REACH = 2.5;
 
     private static final int LEAST_ANSWERS = 10;
 
     private Evidence() {}
 
     static Optional<Finding> in(Windows windows) {
-        int count = windows.countFor(PRESENT_SECONDS, PRESENT_ANSWERS);
+        int count = windows.countFor(UsualTime.RECENT_SECONDS, PRESENT_ANSWERS);
         if (count == 0) {
             return Optional.empty();
         }
@@ -95,8 +94,7 @@ final class Evidence {
         double margin = Math.exp(3 * fewer.noise(present));
         boolean moreArrive = present.arrivals() / present.seconds() > 1.2 * margin * fewer.arrivals() / fewer.seconds();
         double unanswered = (double) (present.arrivals() - present.answers());
-        return moreArrive
-                || unanswered > Math.max(0.05 * (double) present.answers(), 3 * Math.sqrt((double) present.answers()));
+        return moreArrive || unanswered > Math.max(0.05 * (double) present.answers(), present.chance());
     }
 
     private static boolean neverFell(Windows windows, int count, Window earlier) {

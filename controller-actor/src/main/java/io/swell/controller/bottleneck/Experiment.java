@@ -1,6 +1,7 @@
 package io.swell.controller.bottleneck;
 
 import io.swell.controller.load.Window;
+import io.swell.controller.slots.UsualTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +26,6 @@ final class Experiment {
 
     /** Tries last 10, 20, 40, 80 and 160 s in turn, so that replicas that are slow at first get their chance. After a shift they last 160 s. */
     private static final int TRY_LENGTHS = 5;
-
-    /** Without a queue for so long, the limit holds nothing back. */
-    private static final double CALM_SECONDS = 20;
 
     private final int slots;
     private final int least;
@@ -114,7 +112,7 @@ final class Experiment {
      */
     void watch(Window window, int replicas, double pauseSeconds) {
         calm = window.hasQueue() ? Window.EMPTY : calm.plus(window);
-        if (calm.seconds() >= CALM_SECONDS) {
+        if (calm.seconds() >= UsualTime.RECENT_SECONDS) { // without a queue, the limit holds nothing back
             isOver = !isLike(calm, reference); // the load has fallen, or the bottleneck is gone
             calm = Window.EMPTY;
         }

@@ -206,11 +206,12 @@ public final class Autoscaler {
         inUse = uses.keySet();
     }
 
-    /** Takes in how full a server's node is. It counts from the deployment's next decision on. */
+    /** Takes in how full a server's node is. That may change without any request. */
     public void observeServer(ServerUse use, long nowMicros) {
         Scaled scaled = deployments.find(use.deployment());
         if (scaled != null) {
             scaled.state.account().take(use, nowMicros);
+            deployments.touch(scaled);
         }
     }
 
@@ -307,8 +308,7 @@ public final class Autoscaler {
                 nowMicros,
                 scaled.load.queued(),
                 scaled.load.ongoing(),
-                scaled.load.integralMicros(nowMicros)
-                        - scaled.state.account().cold().totalMicros(),
+                scaled.state.account().countedMicros(scaled.load.integralMicros(nowMicros), nowMicros),
                 scaled.running,
                 lastCoverage,
                 scaled.load,

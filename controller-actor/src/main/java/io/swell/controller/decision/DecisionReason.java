@@ -48,6 +48,10 @@ public enum DecisionReason {
     POLICY_ANSWER_INVALID,
     /** Data has been missing for too long: the deployment has at least the replicas configured for that. */
     FALLBACK,
+    /** Nothing is answered, or the requests of such a time are still leaving. */
+    STALLED,
+    /** Requests are stuck for a reason that the load does not show, so a further replica is tried. */
+    TRIES_ONE_MORE,
     /** Replicas are taken away to see whether the answers stay. */
     TRIES_FEWER,
     /** More replicas are wanted, but they have brought no more answers. */

@@ -11,6 +11,7 @@ import io.swell.controller.load.Totals;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.id.DeploymentId;
@@ -68,15 +69,11 @@ public final class DeploymentScaler {
      * @param integralMicros as it was <em>before</em> the reports of this instant; then what they correct counts as recent
      */
     void sample(long nowMicros, long integralMicros) {
-        window.sample(nowMicros, integralMicros - account.cold().totalMicros());
+        window.sample(nowMicros, account.countedMicros(integralMicros, nowMicros));
     }
 
     /** Notes the answers and their times, before a decision. */
     void watchCalls(DeploymentLoad load, int running, long nowMicros) {
-        if (load.missingOngoing() > 0) {
-            account.interrupt();
-            return;
-        }
         Totals totals = new Totals(
                 nowMicros,
                 load.arrivals(),
@@ -87,7 +84,11 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
-        account.watch(totals, experimentTerms(running, nowMicros));
+        if (load.missingOngoing() > 0) {
+            account.watchIncomplete(totals, load.integralMicros(nowMicros));
+        } else {
+            account.watch(totals, load.integralMicros(nowMicros), experimentTerms(running, nowMicros));
+        }
     }
 
     /** What fills its replicas, and why its calls are slow. */
@@ -145,13 +146,13 @@ public final class DeploymentScaler {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Evaluation outcome = overrides.apply(decided, target, bottleneck().limit());
+        Evaluation outcome = overrides.apply(decided, target, memory.delay(), account);
         Decision decision = outcome.decision();
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
         dueMicros = Math.min(dueMicros, account.dueMicros(seen.nowMicros()));
         if (budget == null) {
-            return carryOut(decision);
+            return carryOut(decision.between(target, decision.target()));
         }
         latest = budget.claim(decision, now.bounds().lower(), target);
         return budget.isWaiting() ? latest : carryOut(latest);
@@ -174,6 +175,7 @@ public final class DeploymentScaler {
 
     void limit(QueueLimits limits) {
         queue = limits;
+        account.setHasBacklog(!limits.equals(QueueLimits.NONE));
     }
 
     /** Lets {@code min-time-between-changes} begin. */
@@ -218,16 +220,14 @@ public final class DeploymentScaler {
     /** What would be decided now. Changes nothing. */
     Decision explain(Observation seen) {
         Decision decision = decideAgain(seen);
-        return (budget == null ? decision : budget.cut(decision, target)).explained(policy.followed());
+        return (budget == null ? decision.between(target, decision.target()) : budget.cut(decision, target))
+                .explained(policy.followed());
     }
 
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
         return overrides
-                .apply(
-                        decider(now, seen, window.read(seen)).decide(),
-                        target,
-                        bottleneck().limit())
+                .apply(decider(now, seen, window.read(seen)).decide(), target, memory.delay(), account)
                 .decision();
     }
 
@@ -395,7 +395,7 @@ public final class DeploymentScaler {
 
     /** The target that it would have without {@code recommend-only}. */
     public int recommended() {
-        return memory.replicas();
+        return Math.max(memory.replicas(), Math.min(config().maxReplicas(), account.withTrials(memory.replicas())));
     }
 
     /** Whether the target says nothing about the present load. */
@@ -414,7 +414,7 @@ public final class DeploymentScaler {
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        if (account.areSlotsGrowing() && !account.isCpuFull()) {
+        if (account.areSlotsGrowing() && account.slowdown() != Slowdown.CPU) {
             return need.atMost(Math.max(1, account.replicas()));
         }
         return account.hasLastingQueue() ? need : need.atMost(Math.max(account.replicas(), policy.lastingReplicas()));

@@ -1,5 +1,6 @@
 package io.swell.controller.decision;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.bottleneck.Limit;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * schedule         other bounds, before the decision
+ * stall            the target stays; one more replica is tried for stuck requests
  * fallback         a minimum of replicas, when there has been no data for too long
  * bottleneck       a maximum of replicas, with stop-at-bottleneck
  * manual order     paused, or a number of replicas
@@ -110,13 +112,13 @@ final class Overrides {
     }
 
     /**
-     * Applies the fallback, the limit at a bottleneck, an override and {@code recommend-only} to a decision.
+     * Applies a stall, the fallback, the limit at a bottleneck, an override and {@code recommend-only} to a decision.
      *
      * @param target replicas the deployment has so far
-     * @param limit null unless replicas are limited because of a bottleneck
+     * @param delay that ran before the decision
      */
-    Evaluation apply(Evaluation decided, int target, @Nullable Limit limit) {
-        Evaluation outcome = fallBack(decided);
+    Evaluation apply(Evaluation decided, int target, ScalingDelay delay, LoadAccount account) {
+        Evaluation outcome = fallBack(withTrials(heldInStall(decided, delay, account), account));
         Decision decision = outcome.decision();
         long now = decision.atMicros();
         ScalingOrder held = order(now);
@@ -131,7 +133,33 @@ final class Overrides {
             int present = servingNodes > 0 ? servingNodes : target;
             return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, present, by));
         }
-        return rules.config().overlays().stopAtBottleneck() ? within(limit, outcome, target) : outcome;
+        return rules.config().overlays().stopAtBottleneck()
+                ? within(account.bottleneck().limit(), outcome, target)
+                : outcome;
+    }
+
+    /** A delay goes on, or short stalls that repeat would prevent every change. */
+    private Evaluation heldInStall(Evaluation outcome, ScalingDelay delay, LoadAccount account) {
+        Decision decision = outcome.decision();
+        if (!account.isStalled()
+                || decision.before() == 0
+                || !(decision.changesTarget() || account.silence().isLastingStall())) {
+            return outcome;
+        }
+        int held = scheduled.bounds().clamp(decision.before());
+        return outcome.continuedFrom(
+                decision.override(DecisionReason.STALLED, decision.before(), held, new Overridden(decision, "", 0)),
+                delay);
+    }
+
+    /** The policy goes on from its own target, so that the further replica goes with its cause, and repeated stalls do not add up. */
+    private Evaluation withTrials(Evaluation outcome, LoadAccount account) {
+        Decision decision = outcome.decision();
+        int tried = scheduled.bounds().clamp(account.withTrials(decision.target()));
+        return tried <= decision.target()
+                ? outcome
+                : outcome.with(decision.override(
+                        DecisionReason.TRIES_ONE_MORE, tried, tried, new Overridden(decision, "", 0)));
     }
 
     /** The policy goes on from its own target, so that replicas return without a delay when the limit rises. */

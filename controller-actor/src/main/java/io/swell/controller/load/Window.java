@@ -69,6 +69,21 @@ public record Window(
         return waitedSeconds > 0.1 * workedSeconds;
     }
 
+    /** Whether requests spent most of their time in the queue of full slots. */
+    public boolean hasLongQueue() {
+        return isSaturated && waitedSeconds > 3 * workedSeconds;
+    }
+
+    /** By how many the ongoing requests have grown. */
+    public long unfinished() {
+        return arrivals - answers - failures;
+    }
+
+    /** By how many its answers may differ by chance: three standard deviations. */
+    public double chance() {
+        return 3 * Math.sqrt((double) answers);
+    }
+
     /** Whether it is long enough, also compared with its requests: answers lag behind a change by their duration. */
     public boolean has(double leastSeconds, int leastAnswers) {
         return answers >= leastAnswers && seconds >= Math.max(leastSeconds, 4 * work());

@@ -9,6 +9,7 @@ import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.slots.CallUse;
+import io.swell.controller.slots.UsualTime;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -59,7 +60,7 @@ final class CpuReservations {
 
     /** What is known of one deployment. CPU is counted in processors. */
     private static final class Use {
-        final Crowding crowding = new Crowding();
+        final Crowding crowding;
         long ongoingMicros;
         long workedMicros;
         long ends;
@@ -81,7 +82,8 @@ final class CpuReservations {
         /** The share is 2 to the power of {@code step / STEPS}. */
         double step = stepOf(0);
 
-        Use(DeploymentLoad load, long nowMicros) {
+        Use(DeploymentLoad load, UsualTime usual, long nowMicros) {
+            crowding = new Crowding(usual);
             ongoingMicros = load.integralMicros(nowMicros);
             workedMicros = load.workedMicros();
             ends = load.ends();
@@ -120,7 +122,9 @@ final class CpuReservations {
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
             DeploymentLoad load = autoscaler.load().load(id);
-            Use use = uses.computeIfAbsent(id, first -> new Use(load, nowMicros));
+            Use use = uses.computeIfAbsent(
+                    id,
+                    first -> new Use(load, autoscaler.of(id).account().calls().usual(), nowMicros));
             double ongoing = passedMicros < Times.SECOND
                     ? load.ongoing()
                     : (double) Math.max(0, load.integralMicros(nowMicros) - use.ongoingMicros) / passedMicros;
@@ -158,7 +162,7 @@ final class CpuReservations {
         use.latestCpu = Math.max(calls.cpu(), assumed);
         use.meanCpu += weight * (use.latestCpu - use.meanCpu);
         double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
-        if (unhindered > UNHINDERED && fleet.warming(config.id()) == 0) {
+        if (unhindered > UNHINDERED && fleet.warming(config.id()) == 0 && !isStalled(config)) {
             boolean isCrowded = running > 0 && fleet.isCrowded(config.id());
             use.crowding.observe(
                     latest.seconds(),
@@ -193,9 +197,9 @@ final class CpuReservations {
         return reservation(config, use, Math.max(use.latestDemand, use.demandAtTarget), replicas);
     }
 
-    /** Calls that wait for the first replica say nothing yet. */
+    /** Calls that wait for the first replica say nothing yet, and stalled ones use no CPU. */
     private double demand(DeploymentConfig config, Use use, double ongoing, int replicas) {
-        if (ongoing == 0 || (replicas <= 1 && fleet.running(config.id()) == 0)) {
+        if (ongoing == 0 || isStalled(config) || (replicas <= 1 && fleet.running(config.id()) == 0)) {
             return 0;
         }
         double bySlots = cpuOfCall(config, use)
@@ -206,6 +210,10 @@ final class CpuReservations {
         return use.measuredRate > 0
                 ? Math.min(bySlots, use.latestCpu + ongoing * use.measuredCpu / use.measuredRate)
                 : bySlots;
+    }
+
+    private boolean isStalled(DeploymentConfig config) {
+        return autoscaler.of(config.id()).account().isStalled();
     }
 
     private double cpuOfCall(DeploymentConfig config, Use use) {

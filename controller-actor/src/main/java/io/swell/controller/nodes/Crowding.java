@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.slots.UsualTime;
+
 /**
  * Notices that a deployment's replicas delay each other when more of them share a JVM than their declared CPU allows, as they do behind
  * one connection pool. They then reserve in full again, so that further replicas come with further nodes and their pools.
@@ -14,9 +16,6 @@ final class Crowding {
     private static final double ENOUGH_CALLS = 50;
     private static final double SHORTEST_WINDOW_SECONDS = 10;
 
-    /** Calls that have just begun look slow until they end, so a window lasts several of them. */
-    private static final double CALLS_IN_A_ROW = 3;
-
     private static final int POOL_WAITS_IN_A_ROW = 2;
 
     /** Of the calls' time while they stay slow, each by at least the factor below. A single step spreads over two. */
@@ -24,14 +23,14 @@ final class Crowding {
 
     private static final double RISE = 1.2;
 
-    /** Of a window in the usual time, while the replicas have their declared room. */
-    private static final double WEIGHT = 0.2;
-
-    /** Sharing is tried again after this time, and the usual time of crowded replicas is a mean over it. */
+    /** Sharing is tried again after this time. */
     private static final double MEMORY_SECONDS = 86_400;
 
-    private double usualSeconds;
-    private double watchedSeconds;
+    private final UsualTime usual;
+
+    /** The recent time of a call when the replicas last had their declared room. */
+    private double uncrowdedSeconds;
+
     private double windowSeconds;
     private double workedSeconds;
     private double ended;
@@ -39,6 +38,10 @@ final class Crowding {
     private int rises;
     private int poolWaits;
     private double harmsForSeconds;
+
+    Crowding(UsualTime usual) {
+        this.usual = usual;
+    }
 
     /**
      * Takes in some seconds.
@@ -52,9 +55,14 @@ final class Crowding {
         windowSeconds += seconds;
         workedSeconds += worked;
         ended += endedCalls;
+        if (!isCrowded && Double.isFinite(usual.recentSeconds())) {
+            uncrowdedSeconds = usual.recentSeconds();
+        }
+        double usualSeconds = Math.max(uncrowdedSeconds, usual.unhinderedSeconds());
+        // Calls that have just begun look slow until they end, so a window lasts several of them.
         if (ended >= ENOUGH_CALLS
-                && windowSeconds >= Math.max(SHORTEST_WINDOW_SECONDS, CALLS_IN_A_ROW * usualSeconds)) {
-            judge(workedSeconds / ended, isCrowded);
+                && windowSeconds >= Math.max(SHORTEST_WINDOW_SECONDS, UsualTime.OVERDUE * usualSeconds)) {
+            judge(workedSeconds / ended, isCrowded && workedSeconds / ended > SLOW * usualSeconds);
             beginWindow();
         }
         if (rises >= RISES || poolWaits >= POOL_WAITS_IN_A_ROW) {
@@ -75,18 +83,13 @@ final class Crowding {
         ended = 0;
     }
 
-    private void judge(double callSeconds, boolean isCrowded) {
-        if (isCrowded && usualSeconds > 0 && callSeconds > SLOW * usualSeconds) {
-            if (rises == 0 || callSeconds > RISE * risenSeconds) {
-                rises++;
-                risenSeconds = callSeconds;
-            }
-            return;
+    private void judge(double callSeconds, boolean isSlowInCrowd) {
+        if (!isSlowInCrowd) {
+            rises = 0;
+        } else if (rises == 0 || callSeconds > RISE * risenSeconds) {
+            rises++;
+            risenSeconds = callSeconds;
         }
-        rises = 0;
-        watchedSeconds = Math.min(MEMORY_SECONDS, watchedSeconds + windowSeconds);
-        double weight = Math.min(1, windowSeconds / watchedSeconds);
-        usualSeconds += Math.max(weight, isCrowded ? 0 : WEIGHT) * (callSeconds - usualSeconds);
     }
 
     boolean harms() {

@@ -221,6 +221,7 @@ public final class NodeScaler {
         BottleneckWatch watch = autoscaler.of(id).bottleneck();
         OptionalInt useful = watch.usefulReplicas(autoscaler.of(id).slots().reach());
         boolean isLimit = useful.isPresent()
+                && !autoscaler.of(id).account().slowdown().nodesHelp()
                 && Bottleneck.of(watch.finding(), fleet.processors(id)).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return isLimit ? useful.getAsInt() : Integer.MAX_VALUE;
     }

@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.controller.load.Window;
+import io.swell.shared.load.Part;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -36,7 +37,7 @@ public final class AutoSlots implements Capacity {
     AutoSlots(SlotConfig config, MeasuredCalls calls, int found) {
         this.config = config;
         this.calls = calls;
-        this.slots = new MeasuredSlots(config.most());
+        this.slots = new MeasuredSlots(config.most(), calls.usual());
         slots.adopt(found);
     }
 
@@ -48,7 +49,7 @@ public final class AutoSlots implements Capacity {
     }
 
     @Override
-    public void watch(Step step, boolean mayTry) {
+    public void watch(Step step, Slowdown cause, boolean mayTry) {
         if (step.to().replicas() == 0) {
             return;
         }
@@ -60,11 +61,7 @@ public final class AutoSlots implements Capacity {
             return;
         }
         fitHosts(window);
-        slots.watch(
-                window,
-                step.to().replicas(),
-                mayTry ? step.drainSeconds() : 0,
-                mayTry && calls.coldShare() == 0 && !calls.waitForCpu());
+        slots.watch(window, step.to().replicas(), mayTry ? step.drainSeconds() : 0, mayTry && !cause.misleadsTrials());
         stuckSeconds = slots.present() > earlier ? 0 : stuckSeconds;
     }
 
@@ -115,6 +112,23 @@ public final class AutoSlots implements Capacity {
     }
 
     @Override
+    public Slowdown slowdown(int replicas) {
+        Slowdown seen = calls.slowdown(replicas, config.cpu());
+        boolean isAtCeiling = isStuck() && limit() == SlotLimit.CONTENTION && present() >= most();
+        return seen == Slowdown.NONE && isAtCeiling ? Slowdown.FULL_IN_JVM : seen;
+    }
+
+    @Override
+    public Part awaited() {
+        return calls.awaited();
+    }
+
+    @Override
+    public double usualSeconds() {
+        return calls.usual().expectedSeconds();
+    }
+
+    @Override
     public CallUse use() {
         return calls.use();
     }
@@ -131,7 +145,11 @@ public final class AutoSlots implements Capacity {
 
     @Override
     public boolean canGrow() {
-        return stuckSeconds < Math.min(LONGEST_GROWTH_SECONDS, REPORT_SECONDS + 3 * slots.usualSeconds())
+        return stuckSeconds
+                        < Math.min(
+                                LONGEST_GROWTH_SECONDS,
+                                REPORT_SECONDS
+                                        + UsualTime.OVERDUE * calls.usual().unhinderedSeconds())
                 && present() < most();
     }
 

@@ -5,8 +5,6 @@ import io.swell.controller.load.Window;
 /** How a deployment's calls have spent their time in about the last 20 s of load: on a CPU, waiting for one, or waiting for anything else. */
 public final class CallProfile {
 
-    private static final double MEMORY_SECONDS = 20;
-
     /** About so long a slot stays empty between an answer and the next request from another node. */
     private static final double HAND_OVER_SECONDS = 0.001;
 
@@ -25,7 +23,7 @@ public final class CallProfile {
             return;
         }
         measuredSeconds += window.seconds();
-        double kept = Math.exp(-window.seconds() / MEMORY_SECONDS);
+        double kept = Math.exp(-window.seconds() / UsualTime.RECENT_SECONDS);
         cpu = kept * cpu + use.cpu() * window.seconds();
         calls = kept * calls + use.calls() * window.seconds();
         waitingForCpu = kept * waitingForCpu + use.waitingForCpu() * window.seconds();
@@ -40,7 +38,7 @@ public final class CallProfile {
 
     /** Whether it rests on more than the first calls, which load classes and start threads. */
     boolean isMature() {
-        return measuredSeconds >= MEMORY_SECONDS / 4;
+        return measuredSeconds >= UsualTime.RECENT_SECONDS / 4;
     }
 
     /** Whether calls have also ended, so that the following times are known. */

@@ -1,5 +1,8 @@
 package io.swell.controller.slots;
 
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** How many calls a deployment's replicas can take, and how full they are. The configuration chooses the kind. One thread only. */
@@ -33,12 +36,47 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
     /** What the calls have used in the last seconds. */
     CallUse use();
 
+    /** The first cause of slow calls that replicas or trials have found. */
+    Slowdown slowdown(int replicas);
+
+    /** What the calls inside the replicas wait for. */
+    Part awaited();
+
     /**
      * Learns from about a second.
      *
+     * @param cause the deployment's diagnosis
      * @param mayTry false while the concurrency is limited or tested in another way
      */
-    default void watch(Step step, boolean mayTry) {}
+    default void watch(Step step, Slowdown cause, boolean mayTry) {}
+
+    /** The time of a call, by which a stall is recognized; infinite while calls may take any time. */
+    double usualSeconds();
+
+    /** False if a new replica is known to stall too. */
+    default boolean mayCureStall() {
+        return true;
+    }
+
+    /** How long a replica took to start together with its JVM; 0 if replicas start in JVMs that run. */
+    default double startSeconds() {
+        return 0;
+    }
+
+    /** A node that has answered nothing for a while, if each replica reports by itself. */
+    default Optional<ProcessId> stalledNode() {
+        return Optional.empty();
+    }
+
+    /** The calls at replicas that are stalled, if each replica reports by itself. */
+    default double stalledCalls() {
+        return 0;
+    }
+
+    /** The replicas to have, given those that the measured load needs. More are tried for a limit that is not measured. */
+    default int withTrials(int needed) {
+        return needed;
+    }
 
     default SlotLimit limit() {
         return SlotLimit.FIXED;

@@ -1,5 +1,7 @@
 package io.swell.controller.slots;
 
+import io.swell.shared.load.Part;
+
 /** The capacity of replicas whose {@code max-ongoing-requests} is a number. */
 record FixedSlots(SlotConfig config, MeasuredCalls calls) implements Capacity {
 
@@ -11,6 +13,21 @@ record FixedSlots(SlotConfig config, MeasuredCalls calls) implements Capacity {
     @Override
     public Fullness fullness(double running, int replicas) {
         return calls.fullness(running, present(), config.cpu());
+    }
+
+    @Override
+    public Slowdown slowdown(int replicas) {
+        return calls.slowdown(replicas, config.cpu());
+    }
+
+    @Override
+    public Part awaited() {
+        return calls.awaited();
+    }
+
+    @Override
+    public double usualSeconds() {
+        return calls.usual().expectedSeconds();
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.swell.shared.load.Part;
 /** What has been measured of one deployment's calls. It outlasts a change of the {@link Capacity}. One thread only. */
 public final class MeasuredCalls {
 
-    /** Share of its reserved CPU at which a replica is full. */
-    private static final double FULL_CPU = 0.9;
+    /** Share of its CPU, or of another part, at which a replica is full. */
+    static final double FULL = 0.9;
 
     /** CPU use beyond this for each running call is a replica's own work, which more replicas would only multiply. */
     private static final double MOST_CPU_PER_CALL = 4;
@@ -17,6 +17,7 @@ public final class MeasuredCalls {
 
     private final CallProfile profile = new CallProfile();
     private final CpuHeadroom headroom = new CpuHeadroom();
+    private final UsualTime usual = new UsualTime();
     private CallUse use = CallUse.NONE;
     private double coldShare;
 
@@ -52,8 +53,22 @@ public final class MeasuredCalls {
         return coldShare;
     }
 
-    public boolean waitForCpu() {
-        return use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls();
+    public UsualTime usual() {
+        return usual;
+    }
+
+    /** What hosts have seen the calls wait for. */
+    Part awaited() {
+        return use.poolSlots() > 0 ? Part.CONNECTIONS : Part.UNKNOWN;
+    }
+
+    /** What hosts have seen to be full. */
+    Slowdown slowdown(int replicas, double cpuOfReplica) {
+        if (use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls()
+                || busyByCpu(use.calls(), cpuOfReplica) >= Math.max(1, replicas)) {
+            return Slowdown.CPU;
+        }
+        return use.poolSlots() > 0 ? Slowdown.FULL_IN_JVM : Slowdown.NONE;
     }
 
     /** A replica is as full as its slots or its CPU, whichever is fuller. */
@@ -68,6 +83,6 @@ public final class MeasuredCalls {
         return cpuOfReplica == 0
                 ? 0
                 : Math.min((1 - coldShare) * use.cpu(), MOST_CPU_PER_CALL * Math.max(1, cpuOfReplica) * running)
-                        / (FULL_CPU * cpuOfReplica);
+                        / (FULL * cpuOfReplica);
     }
 }

@@ -29,12 +29,10 @@ final class MeasuredSlots {
     private static final double HEADROOM = 2;
     private static final double MARGIN = 1.25;
     private static final double SLOW = MARGIN * MARGIN;
-    private static final int ENOUGH_ANSWERS = 25;
-    private static final double RECENT_SECONDS = 20;
     private static final double WORKED_HALF_LIFE_SECONDS = 600;
 
     private final int bound;
-    private final UsualTime usual = new UsualTime();
+    private final UsualTime usual;
     private final FailureAlarm alarm = new FailureAlarm();
     private final RemovalTrial removals = new RemovalTrial();
     private final Ceiling byFailures = new Ceiling(0);
@@ -61,7 +59,8 @@ final class MeasuredSlots {
     /** Until the calls of the time before a change have ended. */
     private double settlingSeconds;
 
-    MeasuredSlots(int bound) {
+    MeasuredSlots(int bound, UsualTime usual) {
+        this.usual = usual;
         this.bound = bound;
     }
 
@@ -99,16 +98,12 @@ final class MeasuredSlots {
         return Math.min(room(), ceiling());
     }
 
-    double usualSeconds() {
-        return usual.seconds();
-    }
-
     boolean isOnTrial() {
         return trial != null;
     }
 
     private boolean areCallsOverdue() {
-        return silentSeconds > Math.max(1.5, 3 * usual.seconds());
+        return silentSeconds > Math.max(1.5, UsualTime.OVERDUE * usual.unhinderedSeconds());
     }
 
     /** Sets the slots that fill a replica's processors, and its heap. Small changes are ignored, since each goes to all callers. */
@@ -132,7 +127,7 @@ final class MeasuredSlots {
         if (isNew && !areCallsOverdue()) {
             byContention.set(enough);
             trial = null;
-            settle(usual.seconds());
+            settle(usual.unhinderedSeconds());
         }
     }
 
@@ -147,7 +142,7 @@ final class MeasuredSlots {
     void watch(Window latest, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = latest.atOnce() / replicas;
         // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
-        boolean hasLongQueue = latest.isSaturated() && latest.waitedSeconds() > 3 * latest.workedSeconds();
+        boolean hasLongQueue = latest.hasLongQueue();
         boolean mayHang = latest.failures() > 0 ? !hasLongQueue || trial != null : concurrency >= FIRST / MARGIN;
         if (followSilence(latest, mayHang)) {
             return;
@@ -170,7 +165,7 @@ final class MeasuredSlots {
             window = trial == null && latest.isSaturated() && !window.isSaturated() ? latest : window.plus(latest);
             // Full slots cannot wait for many long calls to end.
             boolean isUrgent = window.seconds() >= 5 && (window.isSaturated() || trial != null);
-            if (window.hasTurnedOver(isUrgent ? FIRST : ENOUGH_ANSWERS)) {
+            if (window.hasTurnedOver(isUrgent ? FIRST : UsualTime.ENOUGH_ANSWERS)) {
                 judge(replicas, drainSeconds, mayTry);
                 window = Window.EMPTY;
             }
@@ -178,7 +173,7 @@ final class MeasuredSlots {
     }
 
     private boolean isSlower(Window calls, double timesTheUsual) {
-        return !(calls.work() < timesTheUsual * usual.seconds());
+        return !(calls.work() < timesTheUsual * usual.unhinderedSeconds());
     }
 
     /** Returns whether calls are overdue, or have been until this window. */
@@ -186,7 +181,7 @@ final class MeasuredSlots {
         boolean wereOverdue = areCallsOverdue();
         silentSeconds = latest.answers() == 0 && (wereOverdue || mayHang) ? silentSeconds + latest.seconds() : 0;
         if (wereOverdue) {
-            settle(usual.seconds());
+            settle(usual.unhinderedSeconds());
         } else if (areCallsOverdue()) {
             retreat();
         }
@@ -210,7 +205,7 @@ final class MeasuredSlots {
     private void retreat() {
         byFailures.set(Math.min(lastWorked(), ceiling()));
         trial = null;
-        settle(usual.seconds());
+        settle(usual.unhinderedSeconds());
     }
 
     private void settle(double callSeconds) {
@@ -220,12 +215,12 @@ final class MeasuredSlots {
 
     private void judge(int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = window.atOnce() / replicas;
-        double slowdown = usual.observe(window);
+        double slowdown = usual.slowdownOf(window);
         double served = concurrency / Math.max(1, slowdown);
         // A full pool keeps up its throughput, unlike a dependency that has become slower.
         boolean hasThroughputFallen = window.rate() < recentRate / MARGIN
                 || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
-        recentRate -= Math.expm1(-window.seconds() / RECENT_SECONDS) * (window.rate() - recentRate);
+        recentRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
         boolean mayCut = trial == null || !trial.isRaise();
         if (trial != null && !conclude(trial, replicas, mayTry)) {
@@ -238,25 +233,24 @@ final class MeasuredSlots {
             earned = ample > 1.1 * earned || ample == most() ? Math.max(earned, ample) : earned;
             return;
         }
-        if (drainSeconds > 5) {
-            chooseTrial(replicas, slowdown, mayCut && !hasThroughputFallen, drainSeconds > 30, mayTry);
+        boolean isSlow = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
+        if (drainSeconds > 5 && (mayTry || !isSlow)) {
+            Slowdown ifSlow = mayCut && !hasThroughputFallen ? Slowdown.FULL_IN_JVM : Slowdown.SLOWER_DEPENDENCY;
+            chooseTrial(replicas, slowdown, isSlow ? ifSlow : Slowdown.NONE, drainSeconds);
         }
     }
 
     /** The slots are full, and the queue does not go away by itself. */
-    private void chooseTrial(int replicas, double slowdown, boolean mayCut, boolean mayTestCeiling, boolean mayTry) {
+    private void chooseTrial(int replicas, double slowdown, Slowdown suspected, double drainSeconds) {
         double concurrency = window.atOnce() / replicas;
         boolean hasCeiling = ceiling() != Ceiling.NONE;
-        boolean isSlow = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
+        boolean isSlow = suspected != Slowdown.NONE;
         boolean isFailing = isSlow && window.failures() > window.answers() / 10;
-        boolean isTestDue = mayTestCeiling && !isFailing && byFailures.mayBeTested() && byContention.mayBeTested();
+        boolean isTestDue = drainSeconds > 30 && !isFailing && byFailures.mayBeTested() && byContention.mayBeTested();
         int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / slowdown, 0.5)));
         int more = (int)
                 Math.min(isTestDue ? room() : most(), present() * (isSlow || hasCeiling ? HEADROOM : 2 * HEADROOM));
-        if (isSlow && !mayTry) {
-            return;
-        }
-        if (isSlow && mayCut && window.hasQueue() && fewer < concurrency / 1.15) {
+        if (!suspected.slotsHelp() && window.hasQueue() && fewer < concurrency / 1.15) {
             begin(fewer, replicas);
         } else if (more > present()) {
             begin(more, replicas);
@@ -273,7 +267,7 @@ final class MeasuredSlots {
         Verdict verdict = mayTry ? ended.verdict(window, replicas) : Verdict.UNCLEAR;
         trial = null;
         if (verdict == Verdict.CONTENDED) {
-            byContention.set((int) Math.round(ended.enough(window, replicas, usual.seconds())));
+            byContention.set((int) Math.round(ended.enough(window, replicas, usual.unhinderedSeconds())));
             earned = Math.max(earned, Math.min(ended.slots(), byContention.slots()));
         } else if (verdict == Verdict.INDEPENDENT) {
             usual.restartAt(ended.quickerSeconds(window));
@@ -299,7 +293,7 @@ final class MeasuredSlots {
 
     /** The last byte names the cause of the ceiling. Version 0.5 has 1 for the heap, whose limit is now measured anew. */
     void save(ByteBuffer out) {
-        out.putInt(Math.min(earned, most())).putInt(ceiling()).putFloat((float) usual.seconds());
+        out.putInt(Math.min(earned, most())).putInt(ceiling()).putFloat((float) usual.unhinderedSeconds());
         out.put((byte) (limit() == SlotLimit.FAILURES ? 2 : 0));
     }
 

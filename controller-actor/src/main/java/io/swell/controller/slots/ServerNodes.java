@@ -20,7 +20,6 @@ public final class ServerNodes implements Capacity {
     /** The time that a balancer may take to give a new node its share. */
     private static final long UNEVEN_MICROS = 30_000_000;
 
-    private static final double FULL = 0.9;
     private static final double IDLE = 0.4;
 
     /** Of each report, in a node's means. */
@@ -29,25 +28,44 @@ public final class ServerNodes implements Capacity {
     private static final long NEVER = Long.MAX_VALUE;
 
     private static final class Node {
+        final Silence silence = new Silence();
         ServerUse latest;
         long reportedMicros;
         double utilization;
+
+        /** The utilization and the running requests, of the seconds in which requests were answered. */
+        double filled;
+
         double running;
         double queued;
         long queuesSinceMicros = NEVER;
         long idleSinceMicros = NEVER;
 
-        Node(ServerUse first) {
+        Node(ServerUse first, long now) {
+            reportedMicros = now;
             latest = first;
         }
 
-        void take(ServerUse use, long now) {
+        void take(ServerUse use, long now, double usualSeconds) {
+            boolean hasAnswered =
+                    use.progress().map(known -> known.answeredPerSecond() > 0).orElse(use.running() > 0);
+            double open = use.running() + use.queued();
+            boolean computes = use.part() == Part.CPU && use.utilization() >= MeasuredCalls.FULL;
+            if (hasAnswered || computes || open < Silence.LEAST_CALLS) {
+                silence.end();
+            } else {
+                silence.add((now - reportedMicros) / 1e6, Math.max(1, use.running()), usualSeconds);
+            }
             latest = use;
             reportedMicros = now;
             utilization += WEIGHT * (use.utilization() - utilization);
-            running += WEIGHT * (use.running() - running);
+            if (hasAnswered) {
+                filled += WEIGHT * (use.utilization() - filled);
+                running += WEIGHT * (use.running() - running);
+            }
             queued += WEIGHT * (use.queued() - queued);
-            queuesSinceMicros = queued >= 1 && utilization >= FULL ? Math.min(queuesSinceMicros, now) : NEVER;
+            queuesSinceMicros =
+                    queued >= 1 && utilization >= MeasuredCalls.FULL ? Math.min(queuesSinceMicros, now) : NEVER;
             // A node without a replica may be one that the balancer is not meant to use, such as a controller's.
             idleSinceMicros = use.hasReplica() && utilization < IDLE ? Math.min(idleSinceMicros, now) : NEVER;
         }
@@ -61,6 +79,9 @@ public final class ServerNodes implements Capacity {
      * @param fullest the part that is fullest on the fullest node
      * @param curable share of the queue that more nodes would shorten
      * @param overloaded a node that has had a queue for a while, beside {@code idle} nodes
+     * @param lacksConnections whether most of the queue waits for a database that accepts no further connection
+     * @param stalledCalls at nodes that answer nothing; those nodes count in neither {@code busy} nor {@code curable}
+     * @param stalled the report of a node that has answered nothing for a while
      */
     public record Summary(
             double busy,
@@ -69,17 +90,22 @@ public final class ServerNodes implements Capacity {
             Part fullest,
             double curable,
             Optional<ProcessId> overloaded,
-            int idle) {}
+            int idle,
+            boolean lacksConnections,
+            double stalledCalls,
+            Optional<ServerUse> stalled) {}
 
     private final Map<ProcessId, Node> nodes = new HashMap<>();
     private final MeasuredCalls calls;
+    private final PileUp pileUp = new PileUp();
 
     /** Nodes count as idle until they report. A new controller may get their load first, and must not take it for full slots. */
-    private Summary summary = new Summary(0, 0, 0, Part.UNKNOWN, 1, Optional.empty(), 0);
+    private Summary summary = new Summary(0, 0, 0, Part.UNKNOWN, 1, Optional.empty(), 0, false, 0, Optional.empty());
 
     private boolean hasNews;
     private long latestMicros;
     private double capacity;
+    private double startSeconds;
     private int slots = 1;
 
     ServerNodes(MeasuredCalls calls) {
@@ -87,7 +113,8 @@ public final class ServerNodes implements Capacity {
     }
 
     public void take(ServerUse use, long nowMicros) {
-        nodes.computeIfAbsent(use.process(), first -> new Node(use)).take(use, nowMicros);
+        nodes.computeIfAbsent(use.process(), first -> new Node(use, nowMicros)).take(use, nowMicros, usualSeconds());
+        startSeconds = use.startSeconds() > 0 ? use.startSeconds() : startSeconds;
         latestMicros = nowMicros;
         hasNews = true;
     }
@@ -111,14 +138,23 @@ public final class ServerNodes implements Capacity {
         double cpu = 0;
         double queued = 0;
         double curable = 0;
+        double refused = 0;
+        double stalledCalls = 0;
+        Optional<ServerUse> stalled = Optional.empty();
         int idle = 0;
         for (Node node : nodes.values()) {
-            busy += node.latest.utilization();
-            meanBusy += node.utilization;
+            boolean isStalled = node.silence.isStall();
+            busy += isStalled ? 0 : node.latest.utilization();
+            stalledCalls += isStalled ? node.latest.running() + node.latest.queued() : 0;
+            if (node.silence.isLastingStall()) {
+                stalled = Optional.of(node.latest);
+            }
+            meanBusy += node.filled;
             running += node.running;
             cpu += node.latest.cpu();
             queued += node.latest.queued();
-            curable += node.latest.curableQueue();
+            curable += isStalled ? 0 : node.latest.curableQueue();
+            refused += node.latest.queued() - node.latest.curableQueue();
             idle += node.idleSinceMicros <= now - UNEVEN_MICROS ? 1 : 0;
         }
         if (meanBusy > 0.001) {
@@ -127,7 +163,7 @@ public final class ServerNodes implements Capacity {
         if (Math.abs(capacity - slots) > 0.1 * slots) { // each change is sent to all nodes
             slots = (int) Math.max(1, Math.round(capacity));
         }
-        boolean isUneven = idle > 0 && fullest.queuesSinceMicros <= now - UNEVEN_MICROS;
+        boolean isUneven = idle > 0 && !fullest.silence.isStall() && fullest.queuesSinceMicros <= now - UNEVEN_MICROS;
         return new Summary(
                 busy,
                 capacity,
@@ -135,7 +171,10 @@ public final class ServerNodes implements Capacity {
                 fullest.latest.part(),
                 isUneven ? 0 : queued == 0 ? 1 : curable / queued,
                 isUneven ? Optional.of(fullest.latest.process()) : Optional.empty(),
-                idle);
+                idle,
+                refused > queued / 2,
+                stalledCalls,
+                stalled);
     }
 
     /** The capacity as a whole number. */
@@ -156,6 +195,60 @@ public final class ServerNodes implements Capacity {
                 all.fullest(),
                 each > 0 ? each : MeasuredSlots.FIRST,
                 all.curable());
+    }
+
+    @Override
+    public Slowdown slowdown(int replicas) {
+        if (summary().busy() >= MeasuredCalls.FULL * Math.max(1, replicas)) {
+            return summary().fullest() == Part.CPU ? Slowdown.CPU : Slowdown.FULL_IN_JVM;
+        }
+        return pileUp.isGrowing() ? Slowdown.UNEXPLAINED : Slowdown.NONE;
+    }
+
+    @Override
+    public Part awaited() {
+        return summary().stalled().map(ServerUse::awaited).orElse(Part.UNKNOWN);
+    }
+
+    @Override
+    public void watch(Step step, Slowdown cause, boolean mayTry) {
+        boolean isExplained = cause.compareTo(Slowdown.UNEXPLAINED) < 0 || stalledCalls() > 0;
+        pileUp.watch(step, isExplained, calls.usual().unhinderedSeconds());
+    }
+
+    /** A controller that takes over in a stall has seen no answer, and assumes a second. */
+    @Override
+    public double usualSeconds() {
+        double recent = calls.usual().recentSeconds();
+        return Double.isFinite(recent) ? recent : 1;
+    }
+
+    @Override
+    public double stalledCalls() {
+        return summary().stalledCalls();
+    }
+
+    @Override
+    public Optional<ProcessId> stalledNode() {
+        return summary().stalled().map(ServerUse::process);
+    }
+
+    /** One node stands in for those that are stalled. */
+    @Override
+    public int withTrials(int needed) {
+        boolean hasLostNode =
+                summary().stalled().filter(node -> node.curableQueue() >= 1).isPresent();
+        return Math.max(pileUp.leastNodes(), hasLostNode && mayCureStall() ? needed + 1 : needed);
+    }
+
+    @Override
+    public boolean mayCureStall() {
+        return !summary().lacksConnections();
+    }
+
+    @Override
+    public double startSeconds() {
+        return startSeconds;
     }
 
     @Override

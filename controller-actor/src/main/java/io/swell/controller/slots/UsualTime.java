@@ -2,39 +2,70 @@ package io.swell.controller.slots;
 
 import io.swell.controller.load.Window;
 
-/**
- * Estimates how long a call takes while it waits for no other: the lowest mean of recent calls. It rises only slowly and beside free slots, so that contention
- * that grows with the day's load does not become usual.
- */
-final class UsualTime {
+/** How long a deployment's calls usually take at its replicas. Everything that asks whether calls are slow compares with this. */
+public final class UsualTime {
+
+    /** The mean time of fewer calls says little, and their absence may be chance. */
+    public static final int ENOUGH_ANSWERS = 25;
+
+    /** A call is overdue after so many times the usual time. */
+    public static final double OVERDUE = 3;
+
+    /** What counts as recent, for all means of calls. */
+    public static final double RECENT_SECONDS = 20;
+
+    /** The recent mean also covers at least so many answers. */
+    private static final double RECENT_ANSWERS = 200;
 
     private static final double DOUBLING_SECONDS = 4 * 3_600;
 
-    /** The mean covers at least so many seconds and answers. */
-    private static final double MEAN_SECONDS = 20;
-
-    private static final double MEAN_ANSWERS = 200;
-
     private double worked;
     private double answers;
-    private double seconds = Double.POSITIVE_INFINITY;
+    private double lowest = Double.POSITIVE_INFINITY;
 
-    /** Returns how many times as long as usual the window's calls took. */
-    double observe(Window window) {
-        double kept = Math.exp(-Math.min(window.seconds() / MEAN_SECONDS, window.answers() / MEAN_ANSWERS));
+    /** Takes in a time without a stall. */
+    public void add(Window window) {
+        double kept = Math.exp(-Math.min(window.seconds() / RECENT_SECONDS, window.answers() / RECENT_ANSWERS));
         worked = kept * worked + window.workedSeconds();
         answers = kept * answers + (double) window.answers();
-        double mean = worked / answers * (1 + 1 / Math.sqrt(answers)); // few answers may be fast by chance
-        seconds = Math.min(mean, seconds * Math.pow(2, window.isSaturated() ? 0 : window.seconds() / DOUBLING_SECONDS));
-        return window.work() / seconds;
+        lowest *= Math.pow(2, window.isSaturated() ? 0 : window.seconds() / DOUBLING_SECONDS);
+        if (answers >= ENOUGH_ANSWERS) {
+            lowerToRecent();
+        }
     }
 
-    double seconds() {
-        return seconds;
+    private void lowerToRecent() {
+        if (answers > 0 && worked > 0) {
+            lowest = Math.min(lowest, worked / answers * (1 + 1 / Math.sqrt(answers))); // few may be fast by chance
+        }
+    }
+
+    /** How many times as long as unhindered calls those of the window took. Full slots cannot wait for enough answers, so fewer count too. */
+    double slowdownOf(Window window) {
+        lowerToRecent();
+        return window.work() / lowest;
+    }
+
+    /**
+     * The time of a call that waits for no other: the lowest recent mean; infinite until it is known. It rises only slowly and beside free
+     * slots, so that contention that grows with the day's load does not become usual.
+     */
+    public double unhinderedSeconds() {
+        return lowest;
+    }
+
+    /** The mean of recent calls; infinite before the first answer. */
+    public double recentSeconds() {
+        return answers > 0 ? worked / answers : lowest;
+    }
+
+    /** The same, but infinite until enough calls have ended. */
+    double expectedSeconds() {
+        return Math.max(lowest, recentSeconds());
     }
 
     void restartAt(double callSeconds) {
-        seconds = callSeconds;
+        lowest = callSeconds;
         worked = 0;
         answers = 0;
     }

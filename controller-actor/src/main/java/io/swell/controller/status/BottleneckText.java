@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -24,12 +25,12 @@ final class BottleneckText {
     private BottleneckText() {}
 
     /** @param unit {@code request} or {@code job} */
-    static String of(Bottleneck bottleneck, Optional<Finding> finding, ProcessorUse use, String unit) {
+    static String of(
+            Bottleneck bottleneck, Slowdown slowdown, Optional<Finding> finding, ProcessorUse use, String unit) {
         String cause =
                 switch (bottleneck) {
                     case PROCESSORS -> processors(use, unit);
-                    case BEHIND_HANDLER ->
-                        "the limit is behind the handler, such as a database or a lock, so more replicas do not help";
+                    case BEHIND_HANDLER -> slowdown.words() + ", so " + slowdown.advice();
                 };
         return finding.map(found -> numbers(found, unit) + "; ").orElse("") + cause;
     }
@@ -51,7 +52,7 @@ final class BottleneckText {
         double all = hosts.stream().mapToDouble(HostUse::processors).sum();
         return "the CPU of " + (hosts.size() > 1 ? hosts.size() + " nodes" : "its node") + " is saturated"
                 + (hosts.isEmpty() ? "" : " (Swell gets " + number(used) + " of " + number(all) + " cores)")
-                + ", so more replicas help only on other nodes"
+                + ", so " + Slowdown.CPU.advice()
                 + (use.slotLimit() == 0
                         ? ""
                         : "; at most " + use.slotLimit() + " " + unit + "s run concurrently, to protect "

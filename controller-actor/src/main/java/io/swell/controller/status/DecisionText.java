@@ -71,7 +71,8 @@ public final class DecisionText {
         return switch (decision.reason()) {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
-            case TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE ->
+            case STALLED -> because();
+            case TRIES_ONE_MORE, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE ->
                 because() + "; otherwise it would have " + overridden.decision().target()
                         + (isShort ? "" : ": " + rest);
             case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
@@ -152,6 +153,8 @@ public final class DecisionText {
             case FALLBACK ->
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
+            case STALLED -> "requests piled up while none succeeded, and do not count as load";
+            case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further replica is tried";
             case TRIES_FEWER ->
                 "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck");
             case AT_BOTTLENECK -> "more replicas did not raise the throughput" + setting("stop-at-bottleneck");

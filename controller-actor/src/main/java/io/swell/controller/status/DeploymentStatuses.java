@@ -1,7 +1,7 @@
 package io.swell.controller.status;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.bottleneck.Bottleneck;
-import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
@@ -57,6 +57,7 @@ final class DeploymentStatuses {
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
                 ? ""
                 : "none of the last " + load.failuresInARow() + " " + unit + "s succeeded";
+        String stuck = SlowdownText.of(scaler.account());
         Decision latest = autoscaler.explain(config.id(), nowMicros);
         Explanation why = DecisionText.present(latest, view.limit());
         return new DeploymentStatus(
@@ -71,28 +72,30 @@ final class DeploymentStatuses {
                 view.pending(),
                 view.hosts().stream().map(ProcessId::address).toList(),
                 trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY,
-                FleetView.joined(trouble, scaler.queue().trouble(), nothingWorks, view.detail(), scaler.breach()),
+                FleetView.joined(
+                        trouble, scaler.queue().trouble(), nothingWorks, stuck, view.detail(), scaler.breach()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
                 newest(decisions, scaler.history()),
                 view.health() == DeploymentHealth.DEGRADED
                         || !nothingWorks.isEmpty()
+                        || !stuck.isEmpty()
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
-                performance(config, scaler.bottleneck(), nowMicros),
+                performance(config, scaler.account(), nowMicros),
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE);
     }
 
-    private Optional<Performance> performance(DeploymentConfig config, BottleneckWatch watch, long nowMicros) {
-        return watch.recent(nowMicros).map(recent -> {
+    private Optional<Performance> performance(DeploymentConfig config, LoadAccount account, long nowMicros) {
+        return account.bottleneck().recent(nowMicros).map(recent -> {
             ProcessorUse use = fleet.processors(config.id());
             String unit = autoscaler.of(config.id()).queue().worker().jobOr("request");
-            Optional<Bottleneck> bottleneck = Bottleneck.of(watch.finding(), use);
+            Optional<Bottleneck> bottleneck = Bottleneck.of(account.finding(), use);
             return new Performance(
                     recent.rate(),
                     recent.atOnce(),
@@ -100,7 +103,7 @@ final class DeploymentStatuses {
                     recent.perRequest(recent.workedSeconds()),
                     bottleneck.map(Bottleneck::code).orElse(""),
                     bottleneck
-                            .map(found -> BottleneckText.of(found, watch.finding(), use, unit))
+                            .map(found -> BottleneckText.of(found, account.slowdown(), account.finding(), use, unit))
                             .orElse(""),
                     BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)),
                     Optional.of(sizing(config, recent, use)));

@@ -12,7 +12,8 @@ final class ServerText {
         String reason = "the load is " + Math.round(100 * nodes.busy()) + " % of one node, which is full at about "
                 + BottleneckText.number(nodes.capacity()) + " running requests, limited by "
                 + nodes.fullest().words();
-        return new ReplicaSizing(slots, nodes.cpu(), nodes.capacity() == 0 ? "" : reason, advice(nodes));
+        return new ReplicaSizing(
+                slots, nodes.cpu(), nodes.capacity() == 0 || nodes.stalledCalls() > 0 ? "" : reason, advice(nodes));
     }
 
     private static String advice(ServerNodes.Summary nodes) {
@@ -22,7 +23,7 @@ final class ServerText {
                     + " mostly idle, so more nodes do not help: set the load balancer to least connections or least requests,"
                     + " and check that it has all nodes and no sticky sessions";
         }
-        return nodes.curable() < 0.5
+        return nodes.lacksConnections()
                 ? "requests wait because a connection pool cannot open connections, so more nodes do not help: check the"
                         + " database and its limit of connections"
                 : "";

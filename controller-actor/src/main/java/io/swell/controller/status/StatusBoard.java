@@ -169,7 +169,7 @@ public final class StatusBoard {
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
                 autoscaler.of(id).queue(),
-                Bottleneck.of(autoscaler.of(id).bottleneck().finding(), fleet.processors(id)),
+                Bottleneck.of(autoscaler.of(id).account().finding(), fleet.processors(id)),
                 autoscaler.of(id).slots().present(),
                 autoscaler.of(id).slots().use().cpu());
     }

@@ -57,7 +57,7 @@ class ServerScalingTest {
             }
             double running = nodes.stream().mapToDouble(Node::running).sum();
             double queued = nodes.stream().mapToDouble(Node::queued).sum();
-            account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, replicas), null);
+            account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, replicas), 0, null);
             Interval real = new Interval(1, queued, running, 5 * running, 5 * running, 0, queued, replicas, false);
             replicas = sizing.observe(WeightedLoad.of(real, account));
             most = Math.max(most, replicas);

@@ -101,7 +101,7 @@ class BacklogPolicyTest {
     void countsOnlyTheMeasuredSlotsThatHaveServed() {
         PlayedQueue queue = new PlayedQueue(60, 1);
         queue.scaler.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 1));
-        queue.scaler.account().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), null);
+        queue.scaler.account().watch(new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0), 0, null);
         queue.slots = queue.scaler.slots().present();
 
         assertThat(queue.play(1, 3_000).play(30, 0).peak)

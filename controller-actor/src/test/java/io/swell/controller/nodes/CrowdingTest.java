@@ -2,14 +2,18 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.load.Window;
+import io.swell.controller.slots.UsualTime;
 import org.junit.jupiter.api.Test;
 
 class CrowdingTest {
 
-    private final Crowding crowding = new Crowding();
+    private final UsualTime usual = new UsualTime();
+    private final Crowding crowding = new Crowding(usual);
 
     private void play(int seconds, double rate, double callSeconds, boolean isCrowded) {
         for (int second = 0; second < seconds; second += 5) {
+            usual.add(new Window(5, 0, Math.round(5 * rate), 0, 0, 5 * rate * callSeconds, false));
             crowding.observe(5, 5 * rate * callSeconds, 5 * rate, isCrowded, false);
         }
     }

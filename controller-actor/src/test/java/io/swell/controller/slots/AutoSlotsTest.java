@@ -55,7 +55,7 @@ class AutoSlotsTest {
                     1);
             double heap = heapOfOthers + calls * heapPerCall;
             account.take(hostsMeasure ? new CallUse(ended / 1e3, calls, cpuWaitShare * calls, heap, 0) : CallUse.NONE);
-            account.watch(totals, null);
+            account.watch(totals, 0, null);
             each.add(slots().present());
         }
         return each;
@@ -139,8 +139,8 @@ class AutoSlotsTest {
         HostUse.Share share = new HostUse.Share(id, replicas, 0.01, false, 0, calls, 0, 5, waiting);
         account.take(Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
                 .get(id)));
-        account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), null);
-        account.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), null);
+        account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), 0, null);
+        account.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), 0, null);
 
         assertThat(((AutoSlots) slots()).most()).isEqualTo(limit);
     }
@@ -160,7 +160,9 @@ class AutoSlotsTest {
                             .get(id)));
             workedMicros += calls * 1_000_000L;
             account.watch(
-                    new Totals(second * 1_000_000L, 20L * second, 20L * second, 0, 0, workedMicros, 0, calls, 1), null);
+                    new Totals(second * 1_000_000L, 20L * second, 20L * second, 0, 0, workedMicros, 0, calls, 1),
+                    0,
+                    null);
             limits.add(((AutoSlots) slots()).most());
         }
 
@@ -172,7 +174,7 @@ class AutoSlotsTest {
 
     @Test
     void aTestOfAPoolsLimitCanRaiseItButNotLowerIt() {
-        MeasuredSlots rule = new MeasuredSlots(200);
+        MeasuredSlots rule = new MeasuredSlots(200, new UsualTime());
         rule.adopt(9);
         rule.fitPool(9);
         for (int second = 0; second < 60 && !rule.isOnTrial(); second++) {

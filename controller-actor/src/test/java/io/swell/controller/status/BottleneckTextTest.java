@@ -6,6 +6,7 @@ import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.load.Window;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
@@ -30,7 +31,7 @@ class BottleneckTextTest {
 
     private static String diagnosis(Optional<Finding> finding, ProcessorUse use) {
         return Bottleneck.of(finding, use)
-                .map(found -> BottleneckText.of(found, finding, use, "request"))
+                .map(found -> BottleneckText.of(found, Slowdown.FULL_BEHIND, finding, use, "request"))
                 .orElse("");
     }
 

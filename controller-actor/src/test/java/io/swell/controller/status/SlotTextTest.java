@@ -39,8 +39,8 @@ class SlotTextTest {
         Totals end = new Totals(
                 20_000_000, 2_000, 2_000, 0, queued * 20_000_000L, (long) (calls * 20e6), queued, (int) calls, 1);
         account.take(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, hostSlots));
-        account.watch(start, null);
-        account.watch(end, null);
+        account.watch(start, 0, null);
+        account.watch(end, 0, null);
         recent = Window.between(start, end, false);
         return new SlotText(config, account, worker);
     }

@@ -1,0 +1,133 @@
+package io.swell.controller.account;
+
+import io.swell.controller.load.Totals;
+import io.swell.controller.load.Window;
+import io.swell.controller.slots.Silence;
+import io.swell.controller.slots.Step;
+import io.swell.controller.slots.UsualTime;
+
+/**
+ * Follows a time in which a deployment answers nothing, as when a partner hangs or connections have leaked. The calls that pile up are no
+ * demand, since no number of replicas is known to serve them. So they count neither as load nor in the {@link UsualTime}.
+ *
+ * <p>A stall lasts until those calls have left. If answers return and the pile stays, the calls have only become longer, and count in full.
+ */
+final class Stall {
+
+    /** A pile that is gone within about a node's start needs no node. */
+    private static final double DRAIN_SECONDS = 60;
+
+    private final UsualTime usual;
+    private final Silence silence = new Silence();
+
+    /** The latest step with answers, outside of a stall. */
+    private Window healthy = Window.EMPTY;
+
+    /** The time since then. */
+    private Window held = Window.EMPTY;
+
+    private double usualOngoing;
+    private int replicasBefore;
+    private boolean isOn;
+    private boolean hasLastedWithQueue;
+
+    /** The calls beyond the usual ones when answers returned; 0 until then. */
+    private double pile;
+
+    private double drainedSeconds;
+
+    Stall(UsualTime usual) {
+        this.usual = usual;
+    }
+
+    /**
+     * @param slots of a replica
+     * @param usualSeconds of a call; infinite if calls may take any time
+     */
+    void watch(Step step, int slots, double usualSeconds) {
+        Window window = step.window();
+        Totals now = step.to();
+        int ongoing = now.queued() + now.working();
+        double excess = ongoing - usualOngoing;
+        held = held.plus(window);
+        if (Double.isInfinite(usualSeconds) || now.replicas() == 0 || ongoing < Silence.LEAST_CALLS) {
+            end(step, !isOn);
+        } else if (window.answers() > 0) {
+            onAnswers(step, excess);
+        } else if (!isOn && (timeOutInQueue(window) || (now.queued() == 0 && excess < Silence.LEAST_CALLS))) {
+            end(step, true);
+        } else if (isOn || now.hasNewsSince(step.from())) { // without news, the next report may not be due yet
+            double served = Math.min(window.ongoing(), (double) slots * now.replicas());
+            silence.add(window.seconds(), Math.max(window.atOnce(), served), usualSeconds);
+            isOn |= silence.isStall();
+            hasLastedWithQueue |= silence.isLastingStall() && now.queued() > 0;
+        }
+        replicasBefore = isOn ? replicasBefore : now.replicas();
+    }
+
+    /** In a long overload, calls time out just after their turn has come. That is demand. */
+    private boolean timeOutInQueue(Window window) {
+        return window.failures() > 0 && healthy.hasLongQueue();
+    }
+
+    private void onAnswers(Step step, double excess) {
+        if (!isOn || excess < Silence.LEAST_CALLS + Math.sqrt(usualOngoing)) {
+            end(step, !isOn);
+            return;
+        }
+        if (pile == 0) {
+            pile = excess;
+        } else {
+            drainedSeconds += silence.seconds() + step.window().seconds();
+        }
+        silence.end();
+        if (excess > pile * (1 - drainedSeconds / DRAIN_SECONDS)) {
+            end(step, true);
+        }
+    }
+
+    private void end(Step step, boolean wasWork) {
+        Window window = step.window();
+        if (wasWork) {
+            usual.add(held);
+        }
+        if (!isOn && window.answers() > 0) {
+            // The last step with answers may contain the beginning of a stall.
+            usualOngoing = healthy.seconds() == 0 ? window.ongoing() : Math.min(healthy.ongoing(), window.ongoing());
+            healthy = window;
+        }
+        silence.end();
+        held = Window.EMPTY;
+        isOn = false;
+        hasLastedWithQueue = false;
+        pile = 0;
+        drainedSeconds = 0;
+    }
+
+    boolean isOn() {
+        return isOn;
+    }
+
+    /** Whether the latest step is, or may turn out to be, part of a stall. */
+    boolean isPossible() {
+        return held.seconds() > 0;
+    }
+
+    boolean hasLastedWithQueue() {
+        return hasLastedWithQueue;
+    }
+
+    Silence silence() {
+        return silence;
+    }
+
+    /** The calls that were queued or running before it began. */
+    double usualOngoing() {
+        return usualOngoing;
+    }
+
+    /** That ran when it began. */
+    int replicasBefore() {
+        return replicasBefore;
+    }
+}
