@@ -5,12 +5,12 @@ import io.swell.controller.slots.Slowdown;
 import io.swell.shared.load.Part;
 
 /** Tells operators why requests make no progress, where neither a bottleneck nor full replicas explain it. */
-final class SlowdownText {
+public final class SlowdownText {
 
     private SlowdownText() {}
 
     /** Empty unless the deployment or one of its nodes has been stalled for a while, or requests pile up for no known reason. */
-    static String of(LoadAccount account) {
+    public static String of(LoadAccount account) {
         String awaited = awaited(account.capacity().awaited());
         if (account.silence().isLastingStall()) {
             return "no request has succeeded for "
