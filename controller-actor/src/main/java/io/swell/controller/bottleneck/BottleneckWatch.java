@@ -43,8 +43,6 @@ public final class BottleneckWatch {
     private @Nullable Doubt doubt;
 
     private long windowMicros;
-    private int replicas;
-    private double grownAtSeconds = Double.NEGATIVE_INFINITY;
 
     /**
      * Takes in the totals before a decision.
@@ -52,10 +50,6 @@ public final class BottleneckWatch {
      * @param terms null if no experiment may run
      */
     public void watch(Totals now, @Nullable Terms terms) {
-        if (replicas > 0 && now.replicas() > replicas) {
-            grownAtSeconds = now.atMicros() / 1e6;
-        }
-        replicas = now.replicas();
         if (terms == null) {
             experiment = null;
         } else {
@@ -87,9 +81,7 @@ public final class BottleneckWatch {
         if (finding == null || (experiment != null && experiment.proof() != null)) {
             doubt = null;
         } else if (doubt == null) {
-            boolean hasGrown = now.atMicros() / 1e6 - grownAtSeconds
-                    < (1 + Evidence.REACH) * finding.more().seconds();
-            doubt = new Doubt(finding.more(), now, hasGrown && finding.fewer().isSaturated());
+            doubt = new Doubt(finding.more(), now, Evidence.replicasFailedToHelp(windows, finding));
         } else {
             doubt.watch(now, windows.lasting(UsualTime.RECENT_SECONDS));
         }

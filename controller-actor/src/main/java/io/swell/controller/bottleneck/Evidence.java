@@ -23,7 +23,7 @@ final class Evidence {
     private static final int PRESENT_ANSWERS = 150;
 
     /** How far before the present a comparison reaches, in lengths of the present. */
-    static final double REACH = 2.5;
+    private static final double REACH = 2.5;
 
     private static final int LEAST_ANSWERS = 10;
 
@@ -38,6 +38,23 @@ final class Evidence {
         return afterAddedSlots(windows, count, present)
                 .or(() -> afterMoreLoad(windows, count, present))
                 .filter(finding -> lasts(finding, windows, count));
+    }
+
+    /** Whether replicas were added while the deployment was at its limit already, and the calls that they let in brought no throughput. */
+    static boolean replicasFailedToHelp(Windows windows, Finding finding) {
+        Window present = finding.more();
+        Window before = Window.EMPTY;
+        double back = 0;
+        for (int age = 0; age < windows.size() && back < (1 + REACH) * present.seconds(); age++) {
+            Window window = windows.get(age);
+            back += window.seconds();
+            boolean wasAtLimit = window.isSaturated()
+                    || window.work() > Finding.LEAST_RISE * finding.fewer().work();
+            if (windows.isBeforeGrowth(age) && wasAtLimit && window.atOnce() * Finding.LEAST_RISE <= present.atOnce()) {
+                before = before.plus(window);
+            }
+        }
+        return before.answers() >= LEAST_ANSWERS && new Finding(before, present).isLikely();
     }
 
     /** Only the latest time with fewer requests at once counts: an earlier one may have had other requests. */

@@ -24,6 +24,9 @@ final class Windows {
     private @Nullable Totals last;
     private boolean isSaturated;
 
+    /** How many windows have closed since replicas were last added. */
+    private int sinceGrowth = MOST;
+
     /**
      * Takes in the present totals, and returns how many windows they closed.
      *
@@ -31,6 +34,7 @@ final class Windows {
      */
     int add(Totals now, long usualMicros) {
         if (start == null || last == null) {
+            noteGrowth(now);
             begin(now);
             return 0;
         }
@@ -44,6 +48,7 @@ final class Windows {
             close(start, last);
             ended++;
         }
+        noteGrowth(now);
         isSaturated &= now.isSaturated();
         last = now;
         long micros = now.atMicros() - start.atMicros();
@@ -55,6 +60,12 @@ final class Windows {
         return ended;
     }
 
+    private void noteGrowth(Totals now) {
+        if (last != null && now.replicas() > last.replicas()) {
+            sinceGrowth = 0;
+        }
+    }
+
     private void begin(Totals at) {
         start = at;
         last = at;
@@ -63,6 +74,7 @@ final class Windows {
 
     private void close(Totals from, Totals to) {
         closed.add(0, Window.between(from, to, isSaturated));
+        sinceGrowth = Math.min(MOST, sinceGrowth + 1);
         if (closed.size() > MOST) {
             closed.remove(MOST);
         }
@@ -85,6 +97,11 @@ final class Windows {
 
     int size() {
         return closed.size();
+    }
+
+    /** Whether replicas have been added since that window. */
+    boolean isBeforeGrowth(int age) {
+        return age >= sinceGrowth;
     }
 
     /** @param age 0 for the newest */
